@@ -20,6 +20,7 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
     // Counts the losses of the job, so that a message accepted before one is not delivered after it.
     private int _losses;
     private int _lossesAtStart;
+    private TimeSpan _creditedQueueTime;
     private Exception? _abortedBy;
     private DeliveryMonitor? _deliveries;
 
@@ -67,6 +68,7 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
         _lossesAtStart = _losses;
         Failures.OnStarted();
         table.Running[address] = this;
+        table.OnStarted?.Invoke(address);
         Loop.Telemetry.Started(kind.Name, address, instance.Token);
         if (!kind.IsActor)
         {
@@ -96,15 +98,17 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
 
         State = ActivationState.Draining;
         _stopMessage = message ?? kind.Options.StopMessage;
-        Remind(timeout / 2, () =>
+        _creditedQueueTime = owner.QueueTime;
+        table.Stopping.Add(this);
+        RemindExcludingQueueTime(timeout / 2, () =>
         {
             Mailbox.IsSuspended = true;
             Instance!.InterruptDelivery();
             AskIfDelivered();
-            Remind(timeout / 4, () =>
+            RemindExcludingQueueTime(timeout / 4, () =>
             {
                 table.HasStoppedHolding |= table.IsDraining;
-                Remind(timeout / 4, () => OnStopTimedOut(timeout));
+                RemindExcludingQueueTime(timeout / 4, () => OnStopTimedOut(timeout));
             });
         });
         AskIfDelivered();
@@ -363,6 +367,7 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
         State = ActivationState.Idle;
         HasFinished = end.IsFinished;
         table.Running.Remove(address);
+        table.Stopping.Remove(this);
         Loop.Forget(address);
         Loop.Setting.Jobs.Clear("AO-JOB-0312", address);
         Loop.Telemetry.Ended(kind.Name, address, (fault, end.WasHeld) switch
@@ -380,6 +385,21 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
         Failures.OnEnded(fault, response, end.IsFinished);
         owner.OnActivationChanged();
     }
+
+    // An instance is not late because its saves have waited for those of other jobs.
+    private void RemindExcludingQueueTime(TimeSpan after, Action action) => Remind(after, () =>
+    {
+        TimeSpan credit = owner.QueueTime - _creditedQueueTime;
+        _creditedQueueTime += credit;
+        if (credit > TimeSpan.Zero)
+        {
+            RemindExcludingQueueTime(credit, action);
+        }
+        else
+        {
+            action();
+        }
+    });
 
     // An instance has one timer: each state replaces that of the one before.
     private void Remind(TimeSpan after, Action action)

@@ -10,6 +10,11 @@ internal sealed class ActivationTable(LoopContext loop)
 
     public Dictionary<JobAddress, Activation> Running { get; } = [];
 
+    /// <summary>Those that were asked to stop, and may still handle their accepted messages.</summary>
+    public HashSet<Activation> Stopping { get; } = [];
+
+    public Action<JobAddress>? OnStarted { get; set; }
+
     public bool IsDraining { get; set; }
 
     /// <summary>Whether messages are refused instead of held while their receivers do not run. It is set during a
@@ -18,4 +23,14 @@ internal sealed class ActivationTable(LoopContext loop)
 
     /// <summary>Whether an instance was cut off since the drain began.</summary>
     public bool IsCutOff { get; set; }
+
+    public void SkipBacklogs()
+    {
+        foreach (Activation activation in Stopping)
+        {
+            activation.SkipBacklog();
+        }
+
+        Stopping.Clear();
+    }
 }

@@ -13,6 +13,9 @@ internal interface IActivationOwner
     /// <summary>The fencing token of the instance that starts now.</summary>
     long Token { get; }
 
+    /// <summary>How long this activation's requests have waited behind those of others, in total.</summary>
+    TimeSpan QueueTime => TimeSpan.Zero;
+
     /// <summary>The state from which an instance starts. It includes all saves of earlier instances.</summary>
     (ByteString Value, ByteString? Checkpoint) Load();
 

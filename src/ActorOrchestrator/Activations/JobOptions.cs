@@ -33,6 +33,7 @@ public class JobOptions
 
     /// <summary>How long an instance may take to end after it was asked to. Then <see cref="IJob.Lost"/> fires. If it
     /// still does not end, it keeps the job, and the process is not alive until it does.</summary>
+    /// <remarks>The time for which its saves wait behind those of other jobs does not count.</remarks>
     /// <value>The default is 10 seconds; 1 millisecond to 10 minutes. Keep it below
     /// <see cref="OrchestratorOptions.DrainTimeout"/>.</value>
     public TimeSpan StopTimeout { get; set; } = TimeSpan.FromSeconds(10);

@@ -28,6 +28,9 @@ internal sealed class MessageRouter(
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan LastPause = TimeSpan.FromMilliseconds(250);
 
+    // A new job is claimed within two commits, and a lookup only reads.
+    private static readonly TimeSpan FirstLookupPause = TimeSpan.FromMilliseconds(1);
+
     // Each try is a write to etcd.
     private static readonly TimeSpan LastPauseIfFull = TimeSpan.FromSeconds(1);
 
@@ -45,7 +48,6 @@ internal sealed class MessageRouter(
     private readonly Dictionary<long, Queue<Route>> _ready = [];
     private readonly HashSet<long> _writingTo = [];
     private bool _isLookingUp;
-    private bool _hasSkippedBacklogs;
     private int _waiting;
     private TimeSpan _expiredAt = loop.Setting.Now;
 
@@ -64,6 +66,17 @@ internal sealed class MessageRouter(
         if (_routes.GetValueOrDefault(key) is not { Waiting.Count: >= MaxReplies })
         {
             Add(key, new Send(reply, static _ => { }, null, CancellationToken.None));
+        }
+    }
+
+    /// <summary>A receiver has started in this process, so its messages need not wait for their next try.</summary>
+    public void OnStarted(JobAddress address)
+    {
+        if (_routes.GetValueOrDefault(new RouteKey(address, ReplyTo: null)) is { IsBackingOff: true } route)
+        {
+            route.IsBackingOff = false;
+            loop.Forget(route.Timer);
+            loop.Later(() => Free(route));
         }
     }
 
@@ -153,6 +166,7 @@ internal sealed class MessageRouter(
         if (route.Waiting.Count == 0)
         {
             route.Tries = 0;
+            route.Lookups = 0;
             if (route.Owner is null || _routes.Count > MaxIdleRoutes)
             {
                 _routes.Remove(route.Key);
@@ -241,36 +255,29 @@ internal sealed class MessageRouter(
         loop.After(route.Timer, pause, () => Free(route));
     }
 
-    private void Retry(Route route, string why)
+    private void Retry(Route route, string why) =>
+        Retry(route, why, Backoff.Doubled(FirstPause, LastPause, route.Tries++));
+
+    private void Retry(Route route, string why, TimeSpan pause)
     {
         (route.Owner, route.Why) = (null, why);
         if (activations.HasStoppedHolding && route.ReplyTo is null)
         {
-            SkipBacklogs();
+            // The sender may be a handler, and then each further message of its job would fail in the same way.
+            activations.SkipBacklogs();
             Refuse(route, route.Waiting.Count, $"{why}, and this process is stopping");
             Free(route);
             return;
         }
 
-        loop.After(route.Timer, Backoff.Doubled(FirstPause, LastPause, route.Tries++), () => Free(route));
-    }
-
-    // The sender may be a handler, and then each further message of its job would fail in the same way.
-    private void SkipBacklogs()
-    {
-        if (!_hasSkippedBacklogs)
-        {
-            _hasSkippedBacklogs = true;
-            foreach (Activation activation in activations.Running.Values)
-            {
-                activation.SkipBacklog();
-            }
-        }
+        route.IsBackingOff = true;
+        loop.After(route.Timer, pause, () => Free(route));
     }
 
     private void Free(Route route)
     {
         route.IsBusy = false;
+        route.IsBackingOff = false;
         MakeDue(route);
     }
 
@@ -303,6 +310,7 @@ internal sealed class MessageRouter(
         {
             case OwnerLookup.Found found:
                 route.Owner = found.Lease;
+                route.Lookups = 0;
                 Free(route);
                 break;
             case OwnerLookup.Refused refused:
@@ -310,7 +318,7 @@ internal sealed class MessageRouter(
                 Free(route);
                 break;
             case OwnerLookup.Unavailable unavailable:
-                Retry(route, unavailable.Why);
+                Retry(route, unavailable.Why, Backoff.Doubled(FirstLookupPause, LastPause, route.Lookups++));
                 break;
         }
     }
@@ -466,9 +474,14 @@ internal sealed class MessageRouter(
         /// <summary>Whether it waits for a lookup, a batch or a pause.</summary>
         public bool IsBusy { get; set; }
 
+        public bool IsBackingOff { get; set; }
+
         public bool IsDue { get; set; }
 
         public int Tries { get; set; }
+
+        /// <summary>How many lookups in a row have found no owner.</summary>
+        public int Lookups { get; set; }
 
         public TimeSpan UsedAt { get; set; }
 

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Jobs.Ownership;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
@@ -26,7 +27,7 @@ public sealed class JobDrainTests
         Task<IDrainReply> drained = leader.Send(new Drain());
         await cluster.RunUntilAsync(() => Asked.Count > 0);
 
-        Assert.InRange(Asked.Count, 1, 16);
+        Assert.InRange(Asked.Count, 1, JobDrain.JobsPerStep);
         Assert.All(_started, job => Assert.NotNull(
             cluster.Find(EtcdKey.Of($"/simulated/__ao__/jobs/plan/assign/{other.Name}/work/{job.Id}"))));
         await cluster.AdvanceAsync(Second);

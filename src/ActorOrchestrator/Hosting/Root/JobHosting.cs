@@ -73,7 +73,12 @@ internal sealed class JobHosting(
         if (_told is null || !ReferenceEquals(session, _told.Session) || !ReferenceEquals(tenure, _told.Tenure)
             || state.IsLeaving != _told.IsDraining || leader != _told.Leader || isCandidate != _told.IsCandidate)
         {
-            _told = new Standing(session, tenure, state.IsLeaving) { Leader = leader, IsCandidate = isCandidate };
+            _told = new Standing(session, tenure, state.IsLeaving)
+            {
+                Leader = leader,
+                IsCandidate = isCandidate,
+                DrainTimeout = shutdown.Timeout,
+            };
             carrier.Send(_host, _told);
         }
     }

@@ -19,6 +19,9 @@ internal sealed class Shutdown(
     private readonly Dictionary<TreeSlot, bool> _handing = [];
     private bool _isCutOff;
 
+    /// <summary>How long the drain may take, once it has begun.</summary>
+    public TimeSpan Timeout { get; private set; }
+
     private bool IsDraining => state.Phase is OrchestratorPhase.Draining;
 
     private IDrainReply Outcome => _isCutOff ? new DrainTimedOut(trees.Report) : new Drained(trees.Report);
@@ -91,6 +94,7 @@ internal sealed class Shutdown(
         {
             TimeSpan timeout = drain.Timeout ?? setting.Options.DrainTimeout;
             TimeSpan resign = setting.Options.ResignDrain;
+            Timeout = timeout;
             state.Phase = OrchestratorPhase.Draining;
             candidacy.BeginResign();
             foreach (TreeSlot slot in trees.Live)

@@ -23,7 +23,6 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     private StoredJob? _stored;
     private Claim? _claim;
     private ClaimHealth? _health;
-    private ClaimWatchClient? _rival;
     private JobInbox? _inbox;
     private long _answeredAt;
     private long _readAt;
@@ -31,6 +30,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     private long _generation;
     private bool _isStale = true;
     private bool _isInBatch;
+    private bool _mayBeFree;
 
     public HeldJob(JobHost host, JobKind kind, JobAddress address, Action<HeldJob> onChanged)
     {
@@ -60,6 +60,16 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
     public bool IsKept { get; set; }
 
+    public OwnershipState State { get; private set => field = field.TransitionTo(value); }
+
+    /// <summary>Whether it is on its way to or from this member.</summary>
+    public bool IsMoving => !State.HasClaim() || !IsWanted;
+
+    /// <summary>The sum of its completed waits in the <see cref="WriteQueue"/>.</summary>
+    public TimeSpan PastQueueTime { get; set; }
+
+    TimeSpan IActivationOwner.QueueTime => PastQueueTime + _host.Writers.WaitOf(this);
+
     FenceGate IActivationOwner.Gate => _host.Session!.Gate;
 
     EtcdKey IInboxOwner.FenceKey => _host.Keys.Claims.At(Address).Key;
@@ -67,8 +77,6 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     EtcdKey IInboxOwner.CheckpointKey => _host.Keys.Checkpoint(Address);
 
     JobOptions IInboxOwner.RetryOptions => _activation.Kind.Options;
-
-    private OwnershipState State { get; set => field = field.TransitionTo(value); }
 
     private SaveQueue? Saves => _activation.Instance?.Saves;
 
@@ -83,9 +91,12 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
 
     private Claim? WantedClaim => _health?.Annotate(_claim!);
 
+    private bool IsWanted =>
+        _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null);
+
     private JobFacts Facts => new()
     {
-        IsWanted = _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null),
+        IsWanted = IsWanted,
         Ownership = State,
         IsStale = _isStale,
         Exists = _stored?.SpecKey is not null,
@@ -112,6 +123,16 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     {
         _isStale = true;
         NotifyChanged();
+    }
+
+    /// <summary>Another member's claim may be gone, also if the answer that is under way still shows it.</summary>
+    public void RetryClaim()
+    {
+        _mayBeFree = true;
+        if (State is OwnershipState.Contended)
+        {
+            Refresh();
+        }
     }
 
     public void OnEntryCreated(StoredMessage entry, long revision)
@@ -195,7 +216,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
                 return Advance();
             case JobStep.Forget:
                 State = OwnershipState.Removed;
-                _rival?.Dispose();
+                _host.Contended.Remove(this);
                 Failures.Recover();
                 _host.Forget(Address);
                 return step;
@@ -238,11 +259,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         });
     }
 
-    public void Dispose()
-    {
-        _rival?.Dispose();
-        _inbox?.Dispose();
-    }
+    public void Dispose() => _inbox?.Dispose();
 
     (ByteString Value, ByteString? Checkpoint) IActivationOwner.Load() => (_stored!.Spec!.Value, _stored.Checkpoint);
 
@@ -294,8 +311,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     private (TxnRequest, TxnBatch.Answered) Read()
     {
         _isStale = false;
-        _rival?.Dispose();
-        _rival = null;
+        _mayBeFree = false;
+        _host.Contended.Add(this);
         var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "");
         return (Txns.Claim(Address, claim, _host.Lease), OnRead);
     }
@@ -327,14 +344,19 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
             OpenInbox(StoredJob.CursorsOfClaim(response.Responses), created, hasHeardOfEntries);
         }
 
-        if (token == 0 && _stored.ClaimKey is { } other)
+        if (token == 0 && _stored.ClaimKey is not null)
         {
             State = OwnershipState.Contended;
-            _rival = new ClaimWatchClient(_host, other, revision, Refresh);
+            _isStale |= _mayBeFree;
+            _host.Contended.Watch();
         }
         else if (token == 0)
         {
             State = OwnershipState.Unclaimed;
+        }
+        else
+        {
+            _host.Contended.Remove(this);
         }
 
         // These two are decoded, and their bytes would stay for as long as the job runs.

@@ -22,10 +22,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     private readonly KeyPrefix _folder = host.Keys.AssignmentsOf(host.Setting.MemberId);
     private readonly Dictionary<string, Assignment> _assigned = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HeldJob> _jobs = new(StringComparer.Ordinal);
-
-    // Each once, and first come, first served: no job's saves wait behind those of a busier one.
-    private readonly Queue<HeldJob> _writers = new();
-    private readonly HashSet<HeldJob> _queued = [];
+    private readonly DrainCapacity _drainCapacity = new(host);
     private JobDrain? _drain;
     private Action<HeldJob>? _advance;
     private Action? _unfollow;
@@ -39,16 +36,17 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     /// <summary>Writes the offer if it has changed.</summary>
     public void RenewOffer() => _isOfferDue = true;
 
+    /// <summary>Must precede <see cref="OnStanding"/>, which would otherwise stop all jobs.</summary>
+    public void BeginDrain(TimeSpan timeout)
+    {
+        _drain = new JobDrain(host, members, Advance);
+        _drain.Begin(_jobs.Values, _drainCapacity.TimeForWindow(timeout));
+    }
+
     /// <summary>The session has changed, or the drain has begun.</summary>
     public void OnStanding(bool isSessionOver)
     {
         _isOfferDue = true;
-        if (host.IsDraining && _drain is null)
-        {
-            _drain = new JobDrain(host, () => _assigned.Count == 0, Advance);
-            _drain.Begin(_jobs.Values);
-        }
-
         foreach (HeldJob job in _jobs.Values.ToList())
         {
             if (isSessionOver)
@@ -66,6 +64,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         if (isSessionOver)
         {
             _unfollow?.Invoke();
+            host.Contended.Close();
             _assigned.Clear();
             _isCordonGone = false;
             _offered = null;
@@ -97,8 +96,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             fitness.Fill(batch);
         }
 
-        _drain?.Fill(batch);
-        while (batch.HasRoom && _writers.TryPeek(out HeldJob? job))
+        while (batch.HasRoom && host.Writers.Next is { } job)
         {
             JobStep step = Step(job);
             if (!job.Fits(step, batch))
@@ -106,7 +104,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
                 return; // It is the first of the next batch.
             }
 
-            _queued.Remove(_writers.Dequeue());
+            host.Writers.Remove(job, host.Setting.Now);
             if (step is not (JobStep.Wait or JobStep.Forget))
             {
                 job.Write(step, batch);
@@ -146,6 +144,8 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
 
             Update(path);
         }
+
+        _drainCapacity.Check(_assigned.Count);
 
         // The store may be another one, or one from a backup, in which others hold these jobs.
         foreach (HeldJob job in mirrored.IsListed ? _jobs.Values.ToList() : [])
@@ -207,6 +207,8 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         job.Assignment = _assigned.GetValueOrDefault(path);
         if (job.Assignment is null)
         {
+            _drain?.OnUnassigned(job);
+
             // To read a job that leaves would only delay its release.
             Advance(job);
         }
@@ -218,9 +220,9 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
 
     private void Advance(HeldJob job)
     {
-        if (Step(job) is not (JobStep.Wait or JobStep.Forget) && _queued.Add(job))
+        if (Step(job) is not (JobStep.Wait or JobStep.Forget))
         {
-            _writers.Enqueue(job);
+            host.Writers.Add(job, host.Setting.Now);
         }
     }
 

@@ -1,106 +1,167 @@
-using System.Text;
-using ActorOrchestrator.Commits;
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
+using static ActorOrchestrator.Reactors.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Jobs.Ownership;
 
 /// <summary>Decides when the running jobs of a draining member are asked to stop.</summary>
-/// <remarks>A job that stopped at once would pause for the placement, and for an election if this member led. So jobs
-/// run on until the leader has taken this member's assignments back. Then they stop in slices: a job that stopped with
-/// all others would wait for their releases and claims too. Nothing is waited for if no other member stays.</remarks>
-/// <param name="host">Of the process.</param>
-/// <param name="isReassigned">Whether this member has no assignment left.</param>
+/// <remarks>A job keeps running until the leader has reassigned it and the window has room. It is in the window from
+/// its stop until its next owner has claimed it, so its pause depends on the window and not on the number of jobs. If
+/// no other member stays, the window waits only for releases.</remarks>
 /// <param name="letGo">Has a job stop.</param>
-internal sealed class JobDrain(JobHost host, Func<bool> isReassigned, Action<HeldJob> letGo)
+internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJob> letGo)
 {
-    private const string PollTimer = "#drain-poll";
-    private const string SliceTimer = "#drain-slice";
-    private const int MinSlice = 16;
-    private const int MaxSlices = 20;
+    public const int Window = 128;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
+    // Jobs that stop together wait for each other, so the window fills only as far as etcd's latency requires.
+    public const int JobsPerStep = 20;
+
+    // There may be no leader, or no etcd.
+    public static readonly TimeSpan LeaderWait = TimeSpan.FromSeconds(2);
+
+    // A new leader reads all jobs before it reassigns the first.
+    private static readonly TimeSpan LeaderWaitPerJob = TimeSpan.FromMilliseconds(0.5);
+
+    private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(20);
 
     // The next members now begin to watch the claims, and etcd serves a watch that starts in the past every 100 ms.
     private static readonly TimeSpan CatchUp = TimeSpan.FromMilliseconds(200);
 
-    // There may be no leader, or no etcd.
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(2);
+    // A job that is slow to stop, or fits on no other member, must not hold up the others.
+    private static readonly TimeSpan MaxTimeInWindow = TimeSpan.FromMilliseconds(500);
 
+    // A reassigned job is in both queues. Jobs that no longer run are skipped.
     private readonly Queue<HeldJob> _kept = new();
-    private bool _isWaiting;
-    private bool _isPollDue;
+    private readonly Queue<HeldJob> _reassigned = new();
+    private readonly Dictionary<string, (HeldJob Job, TimeSpan Since)> _window = new(StringComparer.Ordinal);
+    private TimeSpan? _caughtUpAt;
+    private TimeSpan _leaderSeenAt;
+    private TimeSpan _deadline;
+    private Action? _unfollow;
 
-    public void Begin(IEnumerable<HeldJob> jobs)
+    private TimeSpan Now => host.Setting.Now;
+
+    // While our own requests are the bottleneck, more stopped jobs would only wait longer.
+    private bool HasRoom => _window.Count < Window && host.Writers.MovingCount < Window;
+
+    /// <param name="time">After this time, all remaining jobs are stopped together.</param>
+    public void Begin(IEnumerable<HeldJob> jobs, TimeSpan time)
     {
+        _leaderSeenAt = Now;
+        _deadline = Now + time;
         foreach (HeldJob job in jobs.Where(job => job.IsRunning))
         {
             job.IsKept = true;
             _kept.Enqueue(job);
         }
 
-        _isWaiting = _isPollDue = _kept.Count > 0;
-        if (_isWaiting)
+        // Fewer jobs never fill the window.
+        if (_kept.Count > Window)
         {
-            host.After(SliceTimer, MaxWait, () => EndWait(_kept.Count));
-        }
-    }
-
-    /// <summary>Reads the offers again and again, since members that are stopped together each see the others stay.
-    /// </summary>
-    public void Fill(TxnBatch batch)
-    {
-        if (_isPollDue && _isWaiting)
-        {
-            _isPollDue = false;
-            var offers = KeyRange.Prefix(Encoding.UTF8.GetString(host.Keys.Offers.Head));
-            batch.Add(new TxnRequest { Success = { Op.Get(offers) } }, (response, _) => OnOffers(response));
-        }
-    }
-
-    private void OnOffers(TxnResponse? response)
-    {
-        if (response is null || !response.Responses[0].ResponseRange.Kvs.Any(Stays))
-        {
-            host.Activations.HasStoppedHolding |= response is not null;
-            EndWait(_kept.Count);
-        }
-        else if (isReassigned())
-        {
-            int slice = Math.Max(MinSlice, (_kept.Count + MaxSlices - 1) / MaxSlices);
-            host.After(PollTimer, CatchUp, () => EndWait(slice));
-        }
-        else
-        {
-            host.After(PollTimer, Poll, () => _isPollDue = true);
-        }
-
-        bool Stays(KeyValue offer) =>
-            KeyState.Of(offer).Read(host.Keys.Offers.Form) is Lookup<Offer>.Found { Value: var member }
-            && member is { Draining: false, Kinds.Count: > 0 };
-    }
-
-    private void EndWait(int slice)
-    {
-        if (_isWaiting)
-        {
-            _isWaiting = false;
-            LetGo(slice);
-        }
-    }
-
-    private void LetGo(int slice)
-    {
-        for (int i = 0; i < slice && _kept.TryDequeue(out HeldJob? job); i++)
-        {
-            job.IsKept = false;
-            letGo(job);
+            _unfollow = host.Follow("successors", host.Keys.ClaimsPrefix, OnClaims, showsOnlyChanges: true);
         }
 
         if (_kept.Count > 0)
         {
-            host.After(SliceTimer, Interval, () => LetGo(slice));
+            host.Later(Step);
+        }
+    }
+
+    public void OnUnassigned(HeldJob job)
+    {
+        _leaderSeenAt = Now;
+        _caughtUpAt ??= Now + CatchUp;
+        _reassigned.Enqueue(job);
+    }
+
+    private static bool HasRunningJob(Queue<HeldJob> jobs)
+    {
+        while (jobs.TryPeek(out HeldJob? job) && !job.IsRunning)
+        {
+            jobs.Dequeue();
+        }
+
+        return jobs.Count > 0;
+    }
+
+    private void Step()
+    {
+        HashSet<string>? kindsElsewhere = members.KindsOfStayingMembers();
+        foreach ((string path, (HeldJob job, TimeSpan since)) in _window)
+        {
+            bool isDone = job.State is OwnershipState.Removed && kindsElsewhere?.Contains(job.Address.Kind) is false;
+            if (isDone || Now - since >= MaxTimeInWindow)
+            {
+                _window.Remove(path);
+            }
+        }
+
+        if (kindsElsewhere is { Count: 0 })
+        {
+            host.Activations.HasStoppedHolding = true;
+            StopNext(_kept, Window);
+        }
+        else if (HasRunningJob(_reassigned) && Now >= _caughtUpAt)
+        {
+            StopNext(_reassigned, JobsPerStep);
+        }
+        else if (Now - _leaderSeenAt >= LeaderWait + (LeaderWaitPerJob * _kept.Count))
+        {
+            StopNext(_kept, JobsPerStep);
+        }
+
+        if (Now >= _deadline)
+        {
+            StopRemaining();
+        }
+
+        if (HasRunningJob(_kept))
+        {
+            host.After("#drain-step", StepInterval, Step);
+        }
+        else
+        {
+            _unfollow?.Invoke();
+        }
+    }
+
+    private void StopNext(Queue<HeldJob> jobs, int count)
+    {
+        for (int i = 0; i < count && HasRoom && HasRunningJob(jobs); i++)
+        {
+            Stop(jobs.Dequeue());
+        }
+    }
+
+    private void StopRemaining()
+    {
+        int count = _kept.Count(job => job.IsRunning);
+        if (count > Window)
+        {
+            host.Telemetry.Troubled(
+                DrainCapacity.Code, $"DrainTimeout is running out, so the last {count} jobs are stopped together.");
+        }
+
+        while (HasRunningJob(_kept))
+        {
+            Stop(_kept.Dequeue());
+        }
+    }
+
+    private void Stop(HeldJob job)
+    {
+        _window[job.Address] = (job, Now);
+        job.IsKept = false;
+        letGo(job);
+    }
+
+    private void OnClaims(Mirrored mirrored)
+    {
+        foreach (KeyChange change in mirrored.Changes)
+        {
+            if (change.After is { } claim && claim.LeaseId != host.Lease
+                && host.Keys.Claims.TryParse(change.Key, out string? path))
+            {
+                _window.Remove(path);
+            }
         }
     }
 }

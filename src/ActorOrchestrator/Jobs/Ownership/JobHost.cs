@@ -17,6 +17,7 @@ internal sealed class JobHost : LoopContext
         Keys = new JobKeys(setting.Reserved.Root);
         Txns = new JobTxns(Keys);
         Activations = new ActivationTable(this);
+        Contended = new ContendedClaims(this);
         Alarms = new InboxAlarms(this);
         Inboxes = new InboxContext(this, new EtcdCommitStore(setting.Etcd), new JobInboxLayout(Keys), Alarms);
     }
@@ -26,6 +27,10 @@ internal sealed class JobHost : LoopContext
     public JobTxns Txns { get; }
 
     public ActivationTable Activations { get; }
+
+    public ContendedClaims Contended { get; }
+
+    public WriteQueue Writers { get; } = new();
 
     public InboxAlarms Alarms { get; }
 

@@ -48,6 +48,7 @@ internal sealed class JobHostLoop : Loop
         _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, _members, kind))];
         _router = new MessageRouter(_host, _host.Activations, owners, _receiver);
         _receiver.Reply = _router.Reply;
+        _host.Activations.OnStarted = _router.OnStarted;
         _quota = new QuotaClient(_host);
     }
 
@@ -124,6 +125,11 @@ internal sealed class JobHostLoop : Loop
         _host.Activations.IsDraining = standing.IsDraining;
         _host.IsCandidate = standing.IsCandidate;
         _jobs.RenewOffer();
+        if (isNewDrain)
+        {
+            _jobs.BeginDrain(standing.DrainTimeout);
+        }
+
         if (isNewSession || isNewDrain)
         {
             _jobs.OnStanding(isNewSession);

@@ -16,6 +16,9 @@ internal static class JobHostProtocol
 
         /// <summary>Whether this process takes part in the election.</summary>
         public bool IsCandidate { get; init; }
+
+        /// <summary>How long the drain may take, once it has begun.</summary>
+        public TimeSpan DrainTimeout { get; init; }
     }
 
     /// <summary>Whether this process is to place the jobs although it does not lead, because the leader has none.

@@ -49,6 +49,12 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
     public bool MayRunLeaderActor(string name) =>
         !_isLoaded || _offers.Values.Any(member => LeaderCoverage.MayRun(member.Offer, name));
 
+    /// <summary>The kinds that are offered by other members which are not draining; null if unknown.</summary>
+    public HashSet<string>? KindsOfStayingMembers() => _isLoaded
+        ? _offers.Values.Where(member => member.Lease != host.Lease && !member.Offer.Draining)
+            .SelectMany(member => member.Offer.Kinds.Keys).ToHashSet(StringComparer.Ordinal)
+        : null;
+
     public void OnSession()
     {
         _unfollow?.Invoke();

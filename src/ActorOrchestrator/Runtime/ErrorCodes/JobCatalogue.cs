@@ -179,5 +179,11 @@ internal static class JobCatalogue
             "A finished job is kept beyond KeepFinished.",
             "Its inbox has commands, reminders or dead letters, which would be deleted with it.",
             "Run ao inbox show. Resume the job to handle them, discard them, or delete the job."),
+        new(
+            "AO-JOB-0360",
+            "A process has more jobs than it can hand over within DrainTimeout.",
+            "A graceful shutdown moves about 500 jobs a second, and fewer if etcd is slow or their last saves are "
+                + "large. The jobs that still run one StopTimeout before its end are stopped together.",
+            "Raise DrainTimeout and the grace period of the process, or run more processes."),
     ];
 }
