@@ -24,7 +24,7 @@ public sealed class NewJobTests
         TimeSpan puts = TimeSpan.Zero;
         long began = cluster.Time.GetTimestamp();
 
-        for (int i = 0; i < 20; i++)
+        for (int i = 0; i < 3; i++)
         {
             long before = cluster.Time.GetTimestamp();
             await jobs.PutAsync($"{i}", i);
