@@ -40,9 +40,11 @@ internal sealed class ClusterClient : IAsyncDisposable
     /// <summary>All that etcd says of the cluster; no member is asked.</summary>
     public async Task<Look> LookAsync(CancellationToken stop)
     {
+        using JobSummaryReader jobs = Subject.CreateJobReader(_time);
         var reader = new ClusterReader(Subject, _nodes.Members, TimeSpan.Zero, _time, NullLogger.Instance)
         {
             AsksMembers = false,
+            Jobs = jobs,
         };
         return (await reader.ReadAsync(new Look(_time.GetUtcNow()), stop)).Look;
     }

@@ -37,6 +37,10 @@ internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time
     public Task<ImmutableArray<JobStatus>> ListAsync(CancellationToken cancel = default) =>
         Run(() => jobs.ListAsync(cancel));
 
+    public Task<ImmutableArray<JobStatus>> ListPageAsync(
+        int limit, string? afterId = null, CancellationToken cancel = default) =>
+        Run(() => jobs.ListPageAsync(limit, afterId, cancel));
+
     public Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default) =>
         Run(() => jobs.AskAsync<TReply>(id, message, cancel));
 

@@ -46,7 +46,7 @@ internal static class ClusterRoutes
             subject.Root.Text, subject.Own?.Name, call.Host.Time.GetUtcNow(), look.Members.ReadAt,
             look.Members.Failure?.Text, look.Pause, look.Revision, await Access.MayChangeAsync(call.Http, options),
             call.Observer.Tenures.Current, look.Members.Value, Alerts.Of(look),
-            Migration: null, Changefeeds: null, look.Jobs.Value.Jobs.Length, look.Lost)
+            Migration: null, Changefeeds: null, look.Jobs.Value.Summary.Count, look.Lost)
         {
             Schedules = look.Jobs.Value.Kinds.FirstOrDefault(kind => kind.Name is ScheduleDefinition.Kind)?.Jobs ?? 0,
         };

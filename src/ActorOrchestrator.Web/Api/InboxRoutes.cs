@@ -41,7 +41,7 @@ internal static class InboxRoutes
     {
         JobClient client = (await call.SubjectAsync()).Jobs();
         ImmutableArray<InboxStatus> inboxes = await client.ListInboxesAsync(kind, call.Aborted());
-        if (inboxes.IsEmpty && (await client.ListAsync(kind, call.Aborted())).IsEmpty)
+        if (inboxes.IsEmpty && (await client.ListPageAsync(kind, limit: 1, after: null, call.Aborted())).IsEmpty)
         {
             throw ApiException.Missing("kind of jobs", kind);
         }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Keys;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -8,13 +9,11 @@ namespace ActorOrchestrator.Dashboard.Api;
 /// <summary>The jobs. One is named in the query, since an id such as <c>..</c> does not survive in a path.</summary>
 internal static class JobRoutes
 {
-    private const int MaxListed = 200;
-
     private static readonly TimeSpan ResetTimeout = TimeSpan.FromSeconds(45);
 
     public static void Map(RouteGroupBuilder jobs)
     {
-        jobs.MapGet("", ListAsync).WithSummary("The first 200 jobs that match, and the counts of all.");
+        jobs.MapGet("", ListAsync).WithSummary("A page of the jobs that match, 200 by default, and the counts of all.");
         jobs.MapGet("/status", ShowAsync).WithSummary("One job with its value, checkpoint and recent failures.");
         jobs.MapPost("/{order}", CommandAsync).WithSummary("Pauses, resumes, restarts, resets, moves or unpins a job.");
     }
@@ -28,28 +27,33 @@ internal static class JobRoutes
     }
 
     private static async Task<JobList> ListAsync(
-        [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member, string? search,
-        Word<InboxEntryState>? inbox)
+        [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member,
+        Word<InboxEntryState>? inbox, [AsParameters] Paging paging)
     {
+        paging.RequireBounds();
         Look look = await call.LookAsync();
         JobsLook all = look.Jobs.Fresh;
-        JobStatus[] found =
-        [
-            .. all.Jobs.Matching(kind, state?.Value, member)
-                .Where(job => search is null || job.Mentions(search))
-                .Where(job => inbox is null || all.Holds(job, inbox.Value)),
-        ];
+        bool isFiltered = (kind, state, member, inbox, paging.Search) is not (null, null, null, null, null or "");
+        JobPage page = await call.Observer.Jobs!.FindAsync(
+            all.Summary, isFiltered ? Matches : null, paging.Offset ?? 0, paging.Limit ?? JobSummary.MaxRows,
+            call.Aborted());
+        paging.SetTotal(page.Matches);
         return new JobList(
-            [.. found.Take(MaxListed).Select(job => JobInfo.Of(job, look))], found.Length,
+            [.. page.Rows.Select(row => JobInfo.Of(row.Job, row.Inbox, look))], page.Matches,
             all.States, all.Kinds, all.Members, all.Inboxes);
+
+        bool Matches(JobRow row) => row.Job.Matches(kind, state?.Value, member)
+            && (inbox is null || row.Holds(inbox.Value))
+            && (paging.Search is null || row.Job.Mentions(paging.Search));
     }
 
     private static async Task<JobDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
     {
         JobClient client = (await call.SubjectAsync()).Jobs();
         JobStatus job = await FindAsync(client, kind, id, call.Aborted());
+        IEnumerable<InboxStatus> inbox = await client.Inboxes.CountAsync([JobAddress.Of(kind, id)], call.Aborted());
         return new JobDetail(
-            JobInfo.Of(job, await call.LookAsync()), KeyValues.OfJob(job.Value),
+            JobInfo.Of(job, inbox.SingleOrDefault(), await call.LookAsync()), KeyValues.OfJob(job.Value),
             KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()),
             await client.GetFailuresAsync(kind, id, call.Aborted()));
     }

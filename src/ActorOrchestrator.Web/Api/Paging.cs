@@ -15,16 +15,24 @@ internal sealed record Paging(HttpContext Http, string? Search, int? Offset, int
     /// <exception cref="ApiException">A parameter is out of bounds.</exception>
     public ImmutableArray<T> Of<T>(IEnumerable<T> all, Func<T, IEnumerable<object?>> textsOf, Func<T, int> rankOf)
     {
+        RequireBounds();
+        T[] matches = [.. all.Where(item => Search is null || Matches(textsOf(item)))];
+        SetTotal(matches.Length);
+        IEnumerable<T> ordered = Limit is null ? matches : matches.OrderBy(rankOf);
+        return [.. ordered.Skip(Offset ?? 0).Take(Limit ?? int.MaxValue)];
+    }
+
+    /// <exception cref="ApiException">A parameter is out of bounds.</exception>
+    public void RequireBounds()
+    {
         if (Offset < 0 || Limit < 1)
         {
             throw ApiException.Invalid("offset must be at least 0, and limit at least 1.");
         }
-
-        T[] matches = [.. all.Where(item => Search is null || Matches(textsOf(item)))];
-        Http.Response.Headers[TotalHeader] = matches.Length.ToString(CultureInfo.InvariantCulture);
-        IEnumerable<T> ordered = Limit is null ? matches : matches.OrderBy(rankOf);
-        return [.. ordered.Skip(Offset ?? 0).Take(Limit ?? int.MaxValue)];
     }
+
+    public void SetTotal(int matches) =>
+        Http.Response.Headers[TotalHeader] = matches.ToString(CultureInfo.InvariantCulture);
 
     public bool Matches(IEnumerable<object?> texts) =>
         texts.Any(text => $"{text}".Contains(Search ?? "", StringComparison.OrdinalIgnoreCase));

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 
 /// <summary>Some jobs, and how many there are.</summary>
 internal sealed record JobList(
-    [Description("The first 200 that match; stuck, retrying and waiting ones come first.")]
+    [Description("A page of those that match; stuck, retrying and waiting ones come first.")]
     ImmutableArray<JobInfo> Jobs,
     [Description("How many match.")] int Matches,
     [Description("All jobs, by state.")] ImmutableArray<JobCount> States,
@@ -36,15 +36,15 @@ internal sealed record JobInfo(
 {
     public HealthState Health { get; init; }
 
-    [Description("Counted every 30 seconds; null if it was empty then.")]
+    [Description("Null if it is empty.")]
     public InboxCounts? Inbox { get; init; }
 
-    public static JobInfo Of(JobStatus job, Look look) => new(
+    public static JobInfo Of(JobStatus job, InboxStatus? inbox, Look look) => new(
         job.Kind, job.Id, job.State, job.Member, job.Since, job.Token, job.Reason, job.Restarts, job.LastError,
         job.FailedAt, job.NextTry, job.PinnedTo, job.Weight)
     {
-        Health = JobAlerts.HealthOf(job, hasMembers: !look.Members.Value.IsEmpty),
-        Inbox = look.Jobs.Value.InboxOf(job) is { } inbox ? InboxCounts.Of(inbox) : null,
+        Health = JobAlerts.HealthOf(job.State, hasMembers: !look.Members.Value.IsEmpty),
+        Inbox = inbox is null ? null : InboxCounts.Of(inbox),
     };
 }
 

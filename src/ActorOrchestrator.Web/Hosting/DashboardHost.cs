@@ -55,10 +55,8 @@ internal sealed class DashboardHost(IServiceProvider services, WebOptions option
         if (!options.IsMemberOnly)
         {
             ClusterObserver observer = services.GetRequiredService<ClusterObserver>();
-            var reader = new ClusterReader(
-                subject, services.GetRequiredService<MemberClient>(), options.Interval, Time, _log);
             Run(new ElectionWatch(subject, observer, Time, _log).RunAsync);
-            Run(stop => observer.RunAsync(reader.ReadAsync, stop));
+            Run(stop => ObserveAsync(subject, observer, stop));
         }
 
         return Task.CompletedTask;
@@ -72,6 +70,15 @@ internal sealed class DashboardHost(IServiceProvider services, WebOptions option
 
     /// <summary>The container may call it twice: this is a hosted service and a singleton.</summary>
     public async ValueTask DisposeAsync() => await EndAsync();
+
+    private async Task ObserveAsync(Subject subject, ClusterObserver observer, CancellationToken stop)
+    {
+        using JobSummaryReader jobs = subject.CreateJobReader(Time);
+        observer.Jobs = jobs;
+        MemberClient members = services.GetRequiredService<MemberClient>();
+        var reader = new ClusterReader(subject, members, options.Interval, Time, _log) { Jobs = jobs };
+        await observer.RunAsync(reader.ReadAsync, stop);
+    }
 
     private async Task LeaveAsync()
     {

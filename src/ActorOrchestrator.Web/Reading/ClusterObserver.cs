@@ -21,6 +21,9 @@ internal sealed class ClusterObserver(TimeProvider time, bool isAlwaysPolling)
 
     public Series Series { get; } = new();
 
+    /// <summary>Set before the first look. Its watches are closed while nothing is polled.</summary>
+    public JobSummaryReader? Jobs { get; set; }
+
     /// <summary>The last look; or the next, if the last one is outdated.</summary>
     public Task<Look> LookAsync(CancellationToken cancel) => Want().WaitAsync(cancel);
 
@@ -67,6 +70,7 @@ internal sealed class ClusterObserver(TimeProvider time, bool isAlwaysPolling)
             {
                 if (FallsAsleep(out Task woken))
                 {
+                    Jobs?.Unload();
                     await woken.WaitAsync(stop);
                     last = last.Forgotten();
                 }

@@ -11,11 +11,6 @@ internal sealed class ClusterReader(
     private readonly MemberReader _members = new(subject, client, time);
     private readonly MemberReader? _companions = subject.Companion is { } other ? new(other, client, time) : null;
     private readonly StoreStatusClient _store = new(subject.Etcd, subject.Root, time);
-    private readonly JobsWorkload _jobs = new(subject.Etcd, subject.Root, subject.ReservedPath, time)
-    {
-        KeepsJobs = true,
-    };
-
     private readonly ImmutableArray<(IWebModule Module, ModuleReader Read)> _modules =
         [.. subject.ShownModules.Select(module => (module, module.CreateReader(subject, time)))];
 
@@ -24,6 +19,9 @@ internal sealed class ClusterReader(
     /// <summary>False reads etcd alone.</summary>
     public bool AsksMembers { get; init; } = true;
 
+    /// <summary>Null leaves the jobs out. It is not disposed of.</summary>
+    public JobSummaryReader? Jobs { get; init; }
+
     /// <returns>The look, and the members' new events.</returns>
     public async Task<(Look Look, ImmutableArray<NodeEvent> Events)> ReadAsync(Look before, CancellationToken stop)
     {
@@ -31,13 +29,17 @@ internal sealed class ClusterReader(
         Task<Part<StoreInfo>> store = TryAsync(before.Store, bound => StoreAsync(before.Store.Value, bound), stop);
         Look listed = await ListMembersAsync(before, stop);
         (Part<ImmutableArray<ClusterMember>> found, long revision) = (listed.Members, listed.Revision);
+        if (found.Failure is not null)
+        {
+            Jobs?.Unload(); // etcd may return from a backup, which a watch does not always notice.
+        }
 
         // The members are asked also while etcd is away: that is when their view matters most.
         Task<(ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)> asked =
             AskAsync(found.Value, before.Members.Value, stop);
         ImmutableSortedDictionary<Area, Part<IModuleLook?>> modules = await ModulesAsync(before, listed, stop);
         Part<JobsLook> jobs = found.Failure is not null ? before.Jobs with { Failure = found.Failure }
-            : await TryAsync(before.Jobs, bound => JobsAsync(before.Jobs.Value, revision, bound), stop);
+            : await TryAsync(before.Jobs, bound => JobsAsync(revision, bound), stop);
         TimeSpan rest = found.Failure is null ? Limits.RestPerRead * time.GetElapsedTime(began) : interval;
 
         (ImmutableArray<ClusterMember> told, ImmutableArray<NodeEvent> events) = await asked;
@@ -101,14 +103,8 @@ internal sealed class ClusterReader(
         }
     }
 
-    private async Task<JobsLook> JobsAsync(JobsLook before, long revision, CancellationToken stop)
-    {
-        WorkloadReport report = await _jobs.ReadAsync(revision, stop);
-        JobsLook sorted = before.IsOf(_jobs.Jobs, _jobs.Survey.Inboxes)
-            ? before
-            : new JobsLook(_jobs.Jobs, _jobs.Survey.Inboxes);
-        return sorted with { Report = report };
-    }
+    private async Task<JobsLook> JobsAsync(long revision, CancellationToken stop) =>
+        Jobs is null ? JobsLook.None : new JobsLook(await Jobs.ReadAsync(revision, stop), time.GetUtcNow());
 
     private async Task<FoundMembers> FindAsync(CancellationToken stop)
     {
@@ -173,10 +169,6 @@ internal sealed class ClusterReader(
         catch (EtcdException failed)
         {
             return before with { Failure = Failure.Of(failed) };
-        }
-        catch (JobException failed)
-        {
-            return before with { Failure = new Failure(failed.Code, $"The jobs cannot be read: {failed.Reason()}") };
         }
         catch (Exception failed) when (!stop.IsCancellationRequested)
         {

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Dashboard.Reading;
@@ -43,6 +45,9 @@ internal sealed record Subject
     public Roster Roster => new(Etcd, Root, ReservedPath);
 
     public JobClient Jobs() => new(Etcd, Root, ReservedPath);
+
+    public JobSummaryReader CreateJobReader(TimeProvider time) =>
+        new(Etcd, new JobKeys(new ReservedKeys(Root, ReservedPath).Root), time);
 
     public ScheduleClient Schedules() => new(Etcd, Root, ReservedPath);
 

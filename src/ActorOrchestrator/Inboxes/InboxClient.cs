@@ -3,6 +3,7 @@ using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Keys;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
 
@@ -82,31 +83,53 @@ internal sealed class InboxClient(
 
     public async Task<ImmutableArray<InboxStatus>> ListAsync(string? kind, CancellationToken cancel)
     {
-        const string TailSuffix = "/tail";
-        string prefix = layout.Inbox.CursorsPrefix;
-        var cursors = KeyRange.Prefix(kind is null ? prefix : $"{prefix}{IdText.Escape(kind)}/");
-        List<InboxStatus> inboxes = [];
-        await foreach (RangePage page in etcd.Kv.RangePagesAsync(cursors, null, cancel).ConfigureAwait(false))
-        {
-            IEnumerable<JobAddress> paths = page.Kvs.Select(kv => kv.Key.ToStringUtf8())
-                .Where(key => key.EndsWith(TailSuffix, StringComparison.Ordinal))
-                .Select(key => JobAddress.FromPath(key[prefix.Length..^TailSuffix.Length]));
-            foreach (JobAddress[] some in paths.Chunk(InboxesAtOnce))
-            {
-                // Not nested, because etcd passes a nested transaction through its log even if it only reads.
-                var request = new TxnRequest { Success = { some.SelectMany(path => ReadsOf(path, isSummary: true)) } };
-                TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
-                inboxes.AddRange(some.Zip(read.Responses.Chunk(read.Responses.Count / some.Length), StatusOf)
-                    .OfType<InboxStatus>().Where(inbox => !inbox.Entries.IsEmpty)
-                    .Select(inbox => inbox with { Entries = [] }));
-            }
-        }
-
+        ImmutableArray<InboxStatus> inboxes =
+            await ListPageAsync(kind, int.MaxValue, after: null, cancel).ConfigureAwait(false);
         return
         [
             .. inboxes.OrderBy(inbox => inbox.Kind, StringComparer.Ordinal)
                 .ThenBy(inbox => inbox.Id, StringComparer.Ordinal),
         ];
+    }
+
+    /// <summary>Finds the inboxes by the names of their entries, so an empty one costs nothing.</summary>
+    public async Task<ImmutableArray<InboxStatus>> ListPageAsync(
+        string? kind, int limit, JobAddress? after, CancellationToken cancel)
+    {
+        ByteString? start = after is { } last ? layout.Inbox.Entries(last).End : null;
+        if (JobRanges.From(start, layout.Inbox.All.Text, kind) is not { } rest)
+        {
+            return [];
+        }
+
+        List<InboxStatus> inboxes = [];
+        HashSet<string> seen = new(StringComparer.Ordinal);
+        var paging = new PagingOptions { KeysOnly = true };
+        await foreach (RangePage page in etcd.Kv.RangePagesAsync(rest, paging, cancel).ConfigureAwait(false))
+        {
+            IEnumerable<JobAddress> paths = page.Kvs.Select(kv => layout.Inbox.Parse(kv.Key.ToStringUtf8())?.Path)
+                .OfType<string>().Where(seen.Add).Select(JobAddress.FromPath);
+            foreach (JobAddress[] some in paths.Chunk(InboxesAtOnce))
+            {
+                inboxes.AddRange(await CountAsync(some, cancel).ConfigureAwait(false));
+                if (inboxes.Count >= limit)
+                {
+                    return [.. inboxes.Take(limit)];
+                }
+            }
+        }
+
+        return [.. inboxes];
+    }
+
+    /// <summary>Reads those of a few inboxes that are not empty, without their entries.</summary>
+    public async Task<IEnumerable<InboxStatus>> CountAsync(JobAddress[] paths, CancellationToken cancel)
+    {
+        // Not nested, because etcd passes a nested transaction through its log even if it only reads.
+        var request = new TxnRequest { Success = { paths.SelectMany(path => ReadsOf(path, isSummary: true)) } };
+        TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
+        return paths.Zip(read.Responses.Chunk(read.Responses.Count / paths.Length), StatusOf)
+            .OfType<InboxStatus>().Where(inbox => !inbox.Entries.IsEmpty).Select(inbox => inbox with { Entries = [] });
     }
 
     /// <summary>Applies a change to those inboxes of a kind that need it, and adds up its results.</summary>

@@ -28,6 +28,9 @@ public sealed record InboxStatus(string Kind, string Id)
     /// <summary>Since when that entry has been ready.</summary>
     internal DateTimeOffset? FailingSince { get; init; }
 
+    /// <summary>As <see cref="JobOptions.InboxLimit"/> counts its entries. Only monitoring sets it.</summary>
+    internal long Weight { get; init; }
+
     /// <summary>The first 50 commands, reminders and dead letters each. Empty in lists of inboxes.</summary>
     public ImmutableArray<InboxEntry> Entries { get; init; } = [];
 

@@ -77,6 +77,14 @@ public interface IJobs<in TValue>
     /// <summary>Reads the status of all jobs of the kind, in the order of their ids.</summary>
     Task<ImmutableArray<JobStatus>> ListAsync(CancellationToken cancel = default);
 
+    /// <summary>Reads the status of one page of the kind's jobs, in the order of their keys.</summary>
+    /// <param name="limit">The size of the page; at least 1. A shorter page is the last.</param>
+    /// <param name="afterId">The last job of the previous page, which need not exist any more; null for the first page.
+    /// </param>
+    /// <param name="cancel">Cancels the read.</param>
+    Task<ImmutableArray<JobStatus>> ListPageAsync(
+        int limit, string? afterId = null, CancellationToken cancel = default) => throw Unsupported();
+
     /// <summary>Sends a message to the actor of a job, wherever it runs, and waits for its reply.</summary>
     /// <remarks>It is delivered at most once, and after the earlier messages of this process to that job. While the job
     /// moves or restarts, or its mailbox is full, the message is held for as long as a follower's write would be: 20

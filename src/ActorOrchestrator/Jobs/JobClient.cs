@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
@@ -26,6 +25,7 @@ public sealed class JobClient
     private readonly IEtcdClient _etcd;
     private readonly JobKeys _keys;
     private readonly JobTxns _txns;
+    private readonly JobListClient _lists;
     private readonly SharedTxnClient _shared;
     private readonly TaskCreationOptions _continuations;
 
@@ -47,6 +47,7 @@ public sealed class JobClient
         _etcd = etcd;
         _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
         _txns = new JobTxns(_keys);
+        _lists = new JobListClient(etcd, _keys);
         _shared = new SharedTxnClient(new EtcdCommitStore(etcd), _keys.PutMarker, continuations);
         _continuations = continuations;
     }
@@ -61,30 +62,28 @@ public sealed class JobClient
     /// <param name="kind">Null for all kinds.</param>
     /// <param name="cancel">Cancels the read.</param>
     public Task<ImmutableArray<JobStatus>> ListAsync(string? kind = null, CancellationToken cancel = default) =>
-        Guarded(mayWrite: false, async () =>
-        {
-            // The specs last: a job that is deleted meanwhile is left out, instead of being shown without its holder.
-            Dictionary<string, KeyState> claims = await ReadAsync(_keys.Claims, kind, cancel).ConfigureAwait(false);
-            Dictionary<string, KeyState> reports = await ReadAsync(_keys.Reports, kind, cancel).ConfigureAwait(false);
-            Dictionary<string, KeyState> waits = await ReadAsync(_keys.Waits, kind, cancel).ConfigureAwait(false);
-            Dictionary<string, KeyState> specs = await ReadAsync(_keys.Specs, kind, cancel).ConfigureAwait(false);
-            bool isFull = specs.Count > 0 && await IsFullAsync(cancel).ConfigureAwait(false);
-            return specs
-                .Select(spec => new StoredJob(
-                    _keys, spec.Key, spec.Value, claims.GetValueOrDefault(spec.Key),
-                    reports.GetValueOrDefault(spec.Key), null).StatusOf(waits.GetValueOrDefault(spec.Key)))
-                .Select(job => isFull ? InFullStore(job) : job)
-                .OrderBy(job => job.Kind, StringComparer.Ordinal).ThenBy(job => job.Id, StringComparer.Ordinal)
-                .ToImmutableArray();
-        });
+        Guarded(mayWrite: false, () => _lists.ListAsync(kind, cancel));
+
+    /// <summary>Reads the status of one page of jobs, without values and checkpoints, in the order of their keys.
+    /// </summary>
+    /// <param name="kind">Null for all kinds.</param>
+    /// <param name="limit">The size of the page; at least 1. A shorter page is the last.</param>
+    /// <param name="after">The last job of the previous page, which need not exist any more; null for the first page.
+    /// </param>
+    /// <param name="cancel">Cancels the read.</param>
+    public Task<ImmutableArray<JobStatus>> ListPageAsync(
+        string? kind, int limit, (string Kind, string Id)? after = null, CancellationToken cancel = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        return Guarded(mayWrite: false, () => _lists.ListPageAsync(kind, limit, AddressOf(after), cancel));
+    }
 
     /// <inheritdoc cref="IJobs{TValue}.GetStatusAsync"/>
     public async Task<JobStatus?> GetStatusAsync(string kind, string id, CancellationToken cancel = default)
     {
         JobStatus? job = await ReadStatusAsync(kind, id, cancel).ConfigureAwait(false);
-        return job is { State: JobState.Running or JobState.Waiting } && await IsFullAsync(cancel).ConfigureAwait(false)
-            ? InFullStore(job)
-            : job;
+        bool needsStore = job is { State: JobState.Running or JobState.Waiting };
+        return needsStore && await _lists.IsFullAsync(cancel).ConfigureAwait(false) ? job!.InFullStore() : job;
     }
 
     /// <inheritdoc cref="IJobs{TValue}.GetInboxAsync"/>
@@ -97,6 +96,16 @@ public sealed class JobClient
     public Task<ImmutableArray<InboxStatus>> ListInboxesAsync(
         string? kind = null, CancellationToken cancel = default) =>
         Guarded(mayWrite: false, () => Inboxes.ListAsync(kind, cancel));
+
+    /// <summary>Reads one page of the inboxes that are not empty, without their entries, in the order of their keys.
+    /// </summary>
+    /// <inheritdoc cref="ListPageAsync" path="/param"/>
+    public Task<ImmutableArray<InboxStatus>> ListInboxesPageAsync(
+        string? kind, int limit, (string Kind, string Id)? after = null, CancellationToken cancel = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        return Guarded(mayWrite: false, () => Inboxes.ListPageAsync(kind, limit, AddressOf(after), cancel));
+    }
 
     /// <inheritdoc cref="IJobs{TValue}.RetryDeadLettersAsync" path="/summary|/returns"/>
     public Task<int> RetryDeadLettersAsync(
@@ -179,7 +188,7 @@ public sealed class JobClient
     {
         ArgumentException.ThrowIfNullOrEmpty(member);
         Dictionary<string, KeyState> offers =
-            await Guarded(mayWrite: false, () => ReadAsync(_keys.Offers, null, cancel)).ConfigureAwait(false);
+            await Guarded(mayWrite: false, () => _lists.ReadOffersAsync(cancel)).ConfigureAwait(false);
         if (!offers.TryGetValue(member, out KeyState? offer))
         {
             string all = offers.Count == 0 ? "none" : ListText.Of(offers.Keys.Order(StringComparer.Ordinal));
@@ -199,7 +208,7 @@ public sealed class JobClient
     public async Task MoveAsync(string kind, string id, string? member, CancellationToken cancel = default)
     {
         Dictionary<string, KeyState> offers =
-            await Guarded(mayWrite: false, () => ReadAsync(_keys.Offers, null, cancel)).ConfigureAwait(false);
+            await Guarded(mayWrite: false, () => _lists.ReadOffersAsync(cancel)).ConfigureAwait(false);
         await ChangeAsync(kind, id, Pin, cancel).ConfigureAwait(false);
 
         JobSpec Pin(JobSpec spec)
@@ -222,7 +231,7 @@ public sealed class JobClient
     public Task<ImmutableArray<string>> ListMembersAsync(string kind, string id, CancellationToken cancel = default) =>
         Guarded<ImmutableArray<string>>(mayWrite: false, async () =>
             (await ReadAsync(JobAddress.Of(kind, id), cancel).ConfigureAwait(false)).Spec is { } spec
-                ? [.. AbleToRun(kind, spec, await ReadAsync(_keys.Offers, null, cancel).ConfigureAwait(false))]
+                ? [.. AbleToRun(kind, spec, await _lists.ReadOffersAsync(cancel).ConfigureAwait(false))]
                 : []);
 
     /// <summary>Adds a job, or gives it another value. One that has finished or failed runs again then.</summary>
@@ -392,6 +401,9 @@ public sealed class JobClient
             }
         });
 
+    private static JobAddress? AddressOf((string Kind, string Id)? job) =>
+        job is var (kind, id) ? JobAddress.Of(kind, id) : default(JobAddress?);
+
     private static JobException Deleting(StoredJob job) =>
         new("AO-JOB-0304", $"{job.Path} is being deleted. Try again when it is gone.");
 
@@ -406,11 +418,6 @@ public sealed class JobClient
             throw new JobException("AO-JOB-0305", failure.Message, mayWrite, failure);
         }
     }
-
-    // Its holder cannot write that into a full store.
-    private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running or JobState.Waiting
-        ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot start or save" }
-        : job;
 
     private async Task<bool> TryPurgeAsync(StoredJob job, CancellationToken cancel)
     {
@@ -433,21 +440,6 @@ public sealed class JobClient
         var encoder = new MessageEncoder(RandomNumberGenerator.GetInt32(int.MaxValue));
         return InboxClient.Create(
             _etcd, new JobInboxLayout(_keys), time, encoder, new OrchestratorOptions(), _continuations);
-    }
-
-    private async Task<bool> IsFullAsync(CancellationToken cancel)
-    {
-        try
-        {
-            StatusResponse status = await _etcd.Maintenance
-                .StatusAsync(new CallOptions { Repeat = RepeatRule.Never }, cancel).ConfigureAwait(false);
-            return status.Errors.Any(error => error.Contains("NOSPACE", StringComparison.Ordinal));
-        }
-        catch (EtcdException)
-        {
-            // Some releases of etcd tell their status only to root. What was read about the jobs still holds.
-            return false;
-        }
     }
 
     private Task<JobStatus?> ReadStatusAsync(string kind, string id, CancellationToken cancel) =>
@@ -518,24 +510,4 @@ public sealed class JobClient
 
     private Task<TxnResponse> SendAsync(TxnRequest request, CancellationToken cancel) =>
         _etcd.Kv.TxnAsync(request, Idempotent, cancel).AsTask();
-
-    private async Task<Dictionary<string, KeyState>> ReadAsync<T>(
-        KeyFamily<string, T> family, string? kind, CancellationToken cancel)
-    {
-        var range = KeyRange.Prefix(
-            Encoding.UTF8.GetString(family.Head) + (kind is null ? "" : $"{IdText.Escape(kind)}/"));
-        Dictionary<string, KeyState> found = new(StringComparer.Ordinal);
-        await foreach (RangePage page in _etcd.Kv.RangePagesAsync(range, null, cancel).ConfigureAwait(false))
-        {
-            foreach (KeyState state in page.Kvs.Select(KeyState.Of))
-            {
-                if (family.TryParse(state.Key, out string? path))
-                {
-                    found[path] = state;
-                }
-            }
-        }
-
-        return found;
-    }
 }

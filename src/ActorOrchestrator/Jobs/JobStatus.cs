@@ -64,6 +64,11 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 
     /// <summary>When its <see cref="JobOptions.KeepFinished"/> is over; null unless it has finished.</summary>
     internal DateTimeOffset? ExpiresAt { get; init; }
+
+    // Its holder cannot write that into a full store.
+    internal JobStatus InFullStore() => State is JobState.Running or JobState.Waiting
+        ? this with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot start or save" }
+        : this;
 }
 
 /// <summary>What a job does.</summary>

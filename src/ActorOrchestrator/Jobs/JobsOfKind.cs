@@ -71,6 +71,10 @@ internal class JobsOfKind<TValue>(
     public Task<ImmutableArray<JobStatus>> ListAsync(CancellationToken cancel = default) =>
         Own.Client.ListAsync(Own.Kind, cancel);
 
+    public Task<ImmutableArray<JobStatus>> ListPageAsync(
+        int limit, string? afterId = null, CancellationToken cancel = default) =>
+        Own.Client.ListPageAsync(Own.Kind, limit, afterId is null ? null : (Own.Kind, afterId), cancel);
+
     public Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default) =>
         AskWithinAsync<TReply>(id, message, limit: null, cancel);
 

@@ -3,6 +3,7 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Monitoring;
 
@@ -23,6 +24,7 @@ internal sealed class AlertMonitor(
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
     private StoreInfo _storeInfo = new([], []);
     private PolledWorkload[]? _workloads;
+    private JobsWorkload? _jobs;
     private TimeSpan _readTime;
     private volatile Alert[] _alerts = [];
 
@@ -65,6 +67,7 @@ internal sealed class AlertMonitor(
             }
         }
 
+        EndTerm();
         _telemetry.Export([], []);
     }
 
@@ -73,6 +76,7 @@ internal sealed class AlertMonitor(
         OrchestratorStatus status = await askStatus(stop).ConfigureAwait(false);
         if (status.Phase is OrchestratorPhase.Draining or OrchestratorPhase.Stopped)
         {
+            EndTerm();
             _telemetry.Export([], []);
             return;
         }
@@ -94,7 +98,7 @@ internal sealed class AlertMonitor(
         found.AddRange(MemberAlerts.Of(setting.MemberId, status.Troubles, status.Trees, now));
         if (setting.Board.Token is { } term)
         {
-            await LeadAsync(new WorkloadReport([.. found]), stored, term.LeaseId, stop).ConfigureAwait(false);
+            await LeadAsync(new WorkloadReport([.. found]), stored, term, stop).ConfigureAwait(false);
         }
         else
         {
@@ -102,9 +106,15 @@ internal sealed class AlertMonitor(
         }
     }
 
+    private void EndTerm()
+    {
+        _jobs?.Dispose();
+        (_jobs, _workloads, _readTime) = (null, null, TimeSpan.Zero);
+    }
+
     private void Follow(List<Alert> found, StoredAlertList? stored, OrchestratorStatus status)
     {
-        (_workloads, _readTime) = (null, TimeSpan.Zero);
+        EndTerm();
 
         // Without etcd nobody knows of a leader, and it is etcd that has to be named.
         if (stored is not null && status.Leader is null && NeedsLeader)
@@ -123,15 +133,21 @@ internal sealed class AlertMonitor(
         static bool IsOwnCertificate(Alert alert) => alert.Subject is StoreAlerts.ClientCertificate;
     }
 
-    private async Task LeadAsync(WorkloadReport own, StoredAlertList? stored, long lease, CancellationToken stop)
+    private async Task LeadAsync(WorkloadReport own, StoredAlertList? stored, FenceToken term, CancellationToken stop)
     {
         if (_workloads is null)
         {
             _book.Take([]); // Most of what this process has raised as a follower was never logged.
+        }
+
+        if (_workloads is null || _jobs?.Term != term)
+        {
+            EndTerm();
             IEnumerable<IWorkload> others = setting.Options.Monitor.Workloads
                 .Select(create => create(setting.Etcd, setting.Time, setting.Services));
-            var jobs = new JobsWorkload(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Time);
-            _workloads = [.. others.Append(jobs).Select(workload => new PolledWorkload(workload, _telemetry))];
+            _jobs = new JobsWorkload(
+                setting.Etcd, new JobKeys(setting.Reserved.Root), InboxLimits.Of(setting.Options), term, setting.Time);
+            _workloads = [.. others.Append(_jobs).Select(workload => new PolledWorkload(workload, _telemetry))];
         }
 
         if (stored is not null)
@@ -149,7 +165,7 @@ internal sealed class AlertMonitor(
         _telemetry.Log(begun, ended);
         if (stored is not null)
         {
-            await _stored.UpdateAsync(stored, _book.Raised, lease, now, stop).ConfigureAwait(false);
+            await _stored.UpdateAsync(stored, _book.Raised, term.LeaseId, now, stop).ConfigureAwait(false);
         }
     }
 

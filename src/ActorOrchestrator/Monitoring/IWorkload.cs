@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator.Etcd;
 
 namespace ActorOrchestrator.Monitoring;
@@ -33,7 +34,16 @@ internal sealed record WorkloadReport(ImmutableArray<Alert> Alerts)
 internal sealed record JobTally(string Kind, JobState State, int Count);
 
 /// <summary>What the inboxes of a kind hold, and how long their oldest command has waited.</summary>
-internal sealed record InboxTally(string Kind, long Commands, long Reminders, long DeadLetters, TimeSpan OldestAge);
+internal sealed record InboxTally(
+    string Kind, long Commands, long Reminders, long DeadLetters, DateTimeOffset? OldestCommandAt)
+{
+    [JsonIgnore]
+    public TimeSpan OldestAge { get; private init; }
+
+    // The sender's clock may be ahead.
+    public InboxTally At(DateTimeOffset now) =>
+        this with { OldestAge = OldestCommandAt < now ? now - OldestCommandAt.Value : TimeSpan.Zero };
+}
 
 /// <summary>How an orchestrator monitors its cluster.</summary>
 internal sealed class MonitorOptions

@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Schedules;
 /// <param name="unsentBytes">Their size.</param>
 internal sealed class RunCommands(OrchestratorSetting setting, int unsent, long unsentBytes)
 {
-    private const int MaxCommands = 250_000;
+    private const int MaxCommands = OutboxPlanner.MaxCommands;
     private const long MaxBytes = 64 * 1024 * 1024;
 
     private long _bytes = unsentBytes;

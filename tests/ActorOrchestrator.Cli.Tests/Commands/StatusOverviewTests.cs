@@ -2,6 +2,7 @@ using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Contracts;
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Cli.Tests.Commands;
 
@@ -31,13 +32,14 @@ public sealed class StatusOverviewTests
     [Fact]
     public void Jobs_are_counted_by_kind_and_a_failing_kind_is_shown_among_many()
     {
-        ImmutableArray<JobStatus> jobs =
+        ImmutableArray<JobTally> jobs =
         [
-            .. Enumerable.Range(0, 10_000).Select(id => new JobStatus($"kind{id % 25}", $"{id}", JobState.Running)),
-            new("kind24", "bad", JobState.Failed),
+            .. Enumerable.Range(0, 25).Select(kind => new JobTally($"kind{kind}", JobState.Running, 400)),
+            new("kind0", JobState.Stuck, 0),
+            new("kind24", JobState.Failed, 1),
         ];
 
-        Report table = StatusOverview.Jobs(new JobsLook(jobs, inboxes: []));
+        Report table = StatusOverview.Jobs(new JobsLook(JobSummary.Empty with { Jobs = jobs }, At: default));
 
         Assert.Equal(["jobs", "running", "failed"], table.Columns.Select(column => column.Name));
         Assert.Equal("kind24 400 1", string.Join(' ', table.Rows[0].Values));

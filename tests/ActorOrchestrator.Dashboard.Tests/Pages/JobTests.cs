@@ -105,7 +105,7 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
     }
 
     [Fact]
-    public async Task Of_many_jobs_a_list_has_the_first_200_and_they_are_one_concern()
+    public async Task Many_jobs_are_listed_in_pages_and_are_one_concern()
     {
         foreach (int[] some in Enumerable.Range(1_000, 300).Chunk(100))
         {
@@ -118,6 +118,8 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
         JsonNode list = await app.GetAsync("jobs");
         Assert.Equal((200, 300), (list["jobs"]!.AsArray().Count, (int)list["matches"]!));
         Assert.Equal("1299 waiting", (await app.GetAsync("jobs?search=MAIL/1299"))["jobs"].Rows("id", "state"));
+        Assert.Equal("1199, 1200", (await app.GetAsync("jobs?offset=199&limit=2"))["jobs"].Rows("id"));
+        Assert.Equal("400 AO-API-9504", await app.TryAsync(HttpMethod.Get, "jobs?limit=0"));
         foreach (string filter in (string[])["kind=other", "state=running", "member=a"])
         {
             Assert.Equal(0, (int)(await app.GetAsync($"jobs?{filter}"))["matches"]!);
@@ -126,6 +128,10 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
         Assert.StartsWith(
             "300 jobs are waiting, such as 1000:",
             $"{(await app.GetAsync("cluster"))["concerns"].Where("area", "job")["text"]}", StringComparison.Ordinal);
+
+        await using Tab tab = await browser.OpenAsync(app, "jobs");
+        await tab.Button("Next").ClickAsync();
+        await tab.ShowsAsync("51 to 100 of 300", "mail/1050");
     }
 
     public sealed record Tenant(string Password, string[] Needs);

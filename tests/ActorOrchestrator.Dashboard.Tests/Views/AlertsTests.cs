@@ -77,7 +77,8 @@ public sealed class AlertsTests
     public void Jobs_without_any_member_need_a_person()
     {
         ImmutableArray<JobStatus> jobs = [new JobStatus("k", "1", JobState.Waiting)];
-        var look = new Look(default) { Jobs = new(new JobsLook(jobs, []) { Report = JobAlerts.ReportOf(jobs) }) };
+        JobSummary summary = JobSummary.Empty with { Alerts = JobAlerts.Of(jobs) };
+        var look = new Look(default) { Jobs = new(new JobsLook(summary, At: default)) };
 
         Assert.Equal(Severity.Error, Assert.Single(Alerts.Of(look), alert => alert.Area is Area.Job).Severity);
     }
@@ -88,7 +89,7 @@ public sealed class AlertsTests
     [InlineData(JobState.Waiting, false, "NoWorker")]
     [InlineData(JobState.Running, true, "Normal")]
     public void A_job_has_the_states_of_a_subtask(JobState state, bool hasMembers, string health) =>
-        Assert.Equal(health, $"{JobAlerts.HealthOf(new JobStatus("k", "1", state), hasMembers)}");
+        Assert.Equal(health, $"{JobAlerts.HealthOf(state, hasMembers)}");
 
     [Theory]
     [InlineData(WaitReason.NotDue, 0)]

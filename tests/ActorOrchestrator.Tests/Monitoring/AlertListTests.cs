@@ -38,7 +38,7 @@ public sealed class AlertListTests
     {
         WorkloadReport member = new([.. MemberAlerts.Of("a", [new(trouble, "", IsFatal: false, default)], [], Now)]);
 
-        ImmutableArray<Alert> alerts = AlertList.Of([member, JobAlerts.ReportOf([new("k", "1", state)])], Now);
+        ImmutableArray<Alert> alerts = AlertList.Of([member, new(JobAlerts.Of([new("k", "1", state)]))], Now);
 
         Assert.Equal(areas, string.Join(' ', alerts.Select(alert => alert.Area)));
     }
@@ -48,7 +48,7 @@ public sealed class AlertListTests
     {
         JobStatus Job(string id, JobState state, int minutes) =>
             new("k", id, state) { FailingSince = Now.AddMinutes(-minutes), LastError = "boom" };
-        WorkloadReport report = JobAlerts.ReportOf([Job("1", JobState.Retrying, 5), Job("2", JobState.Running, 61)]);
+        WorkloadReport report = new(JobAlerts.Of([Job("1", JobState.Retrying, 5), Job("2", JobState.Running, 61)]));
 
         Alert alert = Assert.Single(AlertList.Of([report], Now));
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Monitoring;
-using ActorOrchestrator.Testing.Model;
 
 namespace ActorOrchestrator.Tests.Monitoring;
 
@@ -7,60 +6,42 @@ namespace ActorOrchestrator.Tests.Monitoring;
 /// Goal: what a poll costs does not follow the checkpoints and messages of jobs, and it misses no change of a status.
 /// Method: the keys of a job are written by hand into an etcd in memory.
 /// </summary>
-public sealed class JobsWorkloadTests
+public sealed class JobsWorkloadTests : StoredJobsTest
 {
-    private const string Jobs = "/app/__ao__/jobs/";
-
-    private readonly ModelEtcd _etcd = new(new ModelEtcdOptions());
-
     [Fact]
-    public void Jobs_are_listed_again_after_a_write_or_a_delete_of_their_status_and_not_after_a_checkpoint() =>
-        _etcd.Time.Run(async () =>
-        {
-            await using IEtcdClient etcd = _etcd.CreateClient("test");
-            var reader = new JobsWorkload(etcd, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time) { KeepsJobs = true };
-            await etcd.Kv.PutAsync($"{Jobs}plan/spec/k/a", "{}\n1");
-            await etcd.Kv.PutAsync($"{Jobs}plan/claim/k/a", """{"member":"n1"}""");
-            long token = _etcd.Revision;
-            await etcd.Kv.PutAsync($"{Jobs}report/k/a", "{}");
-            await ReadAsync();
-            ImmutableArray<JobStatus> first = reader.Jobs;
-
-            await etcd.Kv.PutAsync($"{Jobs}checkpoint/k/a", "7");
-            await etcd.Kv.PutAsync($"{Jobs}mail/1/1", "{}");
-            await ReadAsync();
-            Assert.True(first == reader.Jobs, "The jobs were listed again.");
-
-            await etcd.Kv.PutAsync($"{Jobs}report/k/a", $$"""{"token":{{token}},"stuck":true}""");
-            Alert stuck = Assert.Single((await ReadAsync()).Alerts);
-            Assert.Equal((Severity.Error, "AO-JOB-0312"), (stuck.Severity, stuck.Code));
-
-            await etcd.Kv.DeleteAsync($"{Jobs}plan/claim/k/a");
-            await ReadAsync();
-            Assert.Equal(JobState.Waiting, Assert.Single(reader.Jobs).State);
-
-            Task<WorkloadReport> ReadAsync() => reader.ReadAsync(_etcd.Revision, CancellationToken.None);
-        });
-
-    [Fact]
-    public void A_job_that_is_being_placed_is_an_alert_only_after_ten_seconds() => _etcd.Time.Run(async () =>
+    public void A_write_and_a_delete_of_a_status_are_seen_without_a_read() => Run(async () =>
     {
-        await using IEtcdClient etcd = _etcd.CreateClient("test");
-        var reader = new JobsWorkload(etcd, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time);
-        await etcd.Kv.PutAsync($"{Jobs}plan/spec/before/a", "{}\n1");
+        await AddJobAsync("k/a");
+        long token = Model.Revision;
+        await ReadAsync();
+
+        Assert.Equal((0, 0), await KeysOfAsync(async () =>
+        {
+            await Client.Kv.PutAsync($"{Jobs}report/k/a", $$"""{"token":{{token}},"stuck":true}""");
+            Assert.Equal(["Error k/a AO-JOB-0312"], AlertsOf(await ReadAsync()));
+
+            await Client.Kv.DeleteAsync($"{Jobs}plan/claim/k/a");
+            Assert.Contains(new JobTally("k", JobState.Waiting, 1), (await ReadAsync()).Jobs);
+        }));
+    });
+
+    [Fact]
+    public void A_job_that_is_being_placed_is_an_alert_only_after_ten_seconds() => Run(async () =>
+    {
+        await Client.Kv.PutAsync($"{Jobs}plan/spec/before/a", "{}\n1");
         Assert.Equal(["before/a"], await AlertsAsync());
 
-        await etcd.Kv.PutAsync($"{Jobs}plan/spec/new/a", "{}\n1");
-        await etcd.Kv.PutAsync($"{Jobs}plan/spec/unfit/a", "{}\n1");
-        await etcd.Kv.PutAsync($"{Jobs}plan/wait/unfit/a", """{"why":"no process runs jobs of this kind"}""");
+        await Client.Kv.PutAsync($"{Jobs}plan/spec/new/a", "{}\n1");
+        await Client.Kv.PutAsync($"{Jobs}plan/spec/unfit/a", "{}\n1");
+        await Client.Kv.PutAsync($"{Jobs}plan/wait/unfit/a", """{"why":"no process runs jobs of this kind"}""");
         Assert.Equal(["before/a", "unfit/a"], await AlertsAsync());
 
-        await Task.Delay(TimeSpan.FromSeconds(11), _etcd.Time);
-        await etcd.Kv.PutAsync($"{Jobs}report/new/a", "{}");
+        await Task.Delay(TimeSpan.FromSeconds(11), Model.Time);
+        await Client.Kv.PutAsync($"{Jobs}report/new/a", "{}");
         Assert.Equal(["before/a", "new/a", "unfit/a"], await AlertsAsync());
 
         async Task<IEnumerable<string>> AlertsAsync() => AlertList
-            .Of([await reader.ReadAsync(_etcd.Revision, CancellationToken.None)], _etcd.Time.GetUtcNow())
+            .Of([await ReadAsync()], Now)
             .Select(alert => alert.Subject);
     });
 
@@ -68,9 +49,9 @@ public sealed class JobsWorkloadTests
     public void The_snapshot_that_migrations_and_feeds_are_polled_with_reads_around_the_keys_of_jobs()
     {
         const string Checkpoint = $"{Jobs}checkpoint/k/a";
-        _etcd.Time.Run(async () =>
+        Model.Time.Run(async () =>
         {
-            await using IEtcdClient etcd = _etcd.CreateClient("test");
+            await using IEtcdClient etcd = Model.CreateClient("test");
             await Txn.Of(Op.Put("/app/A", "before"), Op.Put(Checkpoint, "7"), Op.Put("/app/z", "behind"))
                 .CommitAsync(etcd.Kv);
 
@@ -78,7 +59,7 @@ public sealed class JobsWorkloadTests
         });
 
         Assert.DoesNotContain(
-            _etcd.History.Calls.Select(call => call.Request).OfType<RangeRequest>(),
+            Model.History.Calls.Select(call => call.Request).OfType<RangeRequest>(),
             read => string.CompareOrdinal(read.Key.ToStringUtf8(), Checkpoint) <= 0
                 && string.CompareOrdinal(Checkpoint, read.RangeEnd.ToStringUtf8()) < 0);
     }

@@ -46,15 +46,15 @@ internal static class StatusOverview
     /// commands or dead letters wait in them.</summary>
     public static Report Jobs(JobsLook look)
     {
-        ImmutableArray<JobStatus> jobs = look.Jobs;
+        JobTally[] jobs = [.. look.Summary.Jobs.Where(tally => tally.Count > 0)];
         ImmutableArray<InboxTally> inboxes = look.Report.Inboxes;
-        JobState[] states = [.. jobs.Select(job => job.State).Distinct().Order()];
+        JobState[] states = [.. jobs.Select(tally => tally.State).Distinct().Order()];
         bool showsInboxes = inboxes.Any(tally => tally.Commands + tally.DeadLetters > 0);
         Column[] inboxColumns = showsInboxes ? ["commands", new("oldest", "s"), "deadLetters"] : [];
         IEnumerable<Row> rows =
-            from kind in jobs.GroupBy(job => job.Kind, StringComparer.Ordinal)
-            orderby kind.Min(job => JobAlerts.HealthOf(job, hasMembers: true))
-            let counts = states.Select(state => (object)kind.Count(job => job.State == state))
+            from kind in jobs.GroupBy(tally => tally.Kind, StringComparer.Ordinal)
+            orderby kind.Min(tally => JobAlerts.HealthOf(tally.State, hasMembers: true))
+            let counts = states.Select(state => (object)kind.Where(one => one.State == state).Sum(one => one.Count))
             select new Row([kind.Key, .. counts, .. showsInboxes ? InboxCellsOf(kind.Key) : []]);
         return Limited(
             ["jobs", .. states.Select(state => new Column(Values.Word(state))), .. inboxColumns], [.. rows],

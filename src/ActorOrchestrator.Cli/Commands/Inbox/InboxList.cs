@@ -5,44 +5,51 @@ using ActorOrchestrator.Cli.Output;
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 
 /// <summary><c>ao inbox list</c>.</summary>
-internal sealed class InboxList : JobVerb
+internal sealed class InboxList : PagedJobVerb
 {
     private readonly Option<string?> _kind = Value<string?>("--kind", "Only jobs of this kind.", "KIND");
-    private readonly Option<long> _limit = LimitOption();
 
     public InboxList()
-        : base("list", "Lists the inboxes that hold something; exits with 5 if there is a dead letter.",
+        : base("Lists the inboxes that hold something; exits with 5 if there is a dead letter.",
             "ao inbox list --root /demo/")
     {
         Add(_kind);
-        Add(_limit);
+        AddPageOptions();
     }
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         string? kind = call.Arguments.GetValue(_kind);
-        ImmutableArray<InboxStatus> found = await jobs.ListInboxesAsync(kind, stop);
+        Page? page = PageOf(call);
+        ImmutableArray<InboxStatus> found = page is null
+            ? WorstFirst(await jobs.ListInboxesAsync(kind, stop))
+            : await jobs.ListInboxesPageAsync(kind, page.Size, page.After, stop);
         if (found.IsEmpty)
         {
-            await ListJobsAsync(call, etcd, jobs, kind, stop); // It refuses a misspelt root or kind.
+            await RequireKindAsync(call, etcd, jobs, kind, stop);
         }
 
-        int shown = (int)Math.Min(found.Length, LimitOf(call, _limit));
-        IEnumerable<InboxStatus> worstFirst = found.OrderBy(inbox => inbox.DeadLetters == 0)
-            .ThenBy(inbox => inbox.OldestCommandAt ?? DateTimeOffset.MaxValue);
+        int shown = page is null ? (int)Math.Min(found.Length, LimitOf(call)) : found.Length;
+        string? lastJob = found is [.., var last] ? $"{last.Kind}/{last.Id}" : null;
         call.Print(new Report(
             ["kind", "id", "deadLetters", "commands", "oldestCommand", "reminders", "nextReminder"],
             [
-                .. worstFirst.Take(shown).Select(inbox => new Row(
+                .. found.Take(shown).Select(inbox => new Row(
                     inbox.Kind, inbox.Id, inbox.DeadLetters, inbox.Commands, inbox.OldestCommandAt, inbox.Reminders,
                     inbox.NextReminderAt)),
             ])
         {
-            Note = NoteOf(found.Length, shown),
+            Note = page is null ? NoteOf(found.Length, shown) : NoteOf(page, shown, lastJob),
         });
         return found.Any(inbox => inbox.DeadLetters > 0) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
+
+    private static ImmutableArray<InboxStatus> WorstFirst(ImmutableArray<InboxStatus> inboxes) =>
+    [
+        .. inboxes.OrderBy(inbox => inbox.DeadLetters == 0)
+            .ThenBy(inbox => inbox.OldestCommandAt ?? DateTimeOffset.MaxValue),
+    ];
 
     private static string? NoteOf(int found, int shown)
     {

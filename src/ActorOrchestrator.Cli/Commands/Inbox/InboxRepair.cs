@@ -98,7 +98,7 @@ internal sealed class InboxRepair : OneJobVerb
         ImmutableArray<InboxStatus> inboxes = await jobs.ListInboxesAsync(kind, stop);
         if (inboxes.IsEmpty)
         {
-            await ListJobsAsync(call, etcd, jobs, kind, stop); // It refuses a misspelt root or kind.
+            await RequireKindAsync(call, etcd, jobs, kind, stop);
         }
 
         return new InboxChange(kind, Id: null, inboxes, order, Key: null);

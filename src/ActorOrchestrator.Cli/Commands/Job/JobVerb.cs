@@ -11,9 +11,6 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     /// <summary>The code for a job, kind or member that is not there.</summary>
     protected const string Unknown = "AO-JOB-0301";
 
-    // A terminal shows the end of a long table, and the jobs that need attention are at its start.
-    private const int RowsOnTerminal = 50;
-
     /// <summary>The noun with its verbs.</summary>
     public static Command Tree() => new("job", "Lists, inspects and controls the jobs of an application.")
     {
@@ -45,28 +42,13 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
         }
     }
 
-    protected static Option<long> LimitOption() =>
-        Number("--limit", "The maximum number of rows, or 0 for all. Default: 50 on a terminal, otherwise all.");
-
-    protected static long LimitOf(Call call, Option<long> option)
-    {
-        if (call.Arguments.GetResult(option) is not null)
-        {
-            return call.Arguments.GetValue(option) is > 0 and var limit ? limit : long.MaxValue;
-        }
-
-        bool isOnTerminal = call.Settings.Output is OutputFormat.Table && call.Shell.Screen.Width is not null;
-        return isOnTerminal ? RowsOnTerminal : long.MaxValue;
-    }
-
     /// <summary>An empty list must not come of a misspelt root or kind.</summary>
-    protected static async Task<ImmutableArray<JobStatus>> ListJobsAsync(
+    protected static async Task RequireKindAsync(
         Call call, IEtcdClient etcd, JobClient jobs, string? kind, CancellationToken stop)
     {
-        ImmutableArray<JobStatus> found = await jobs.ListAsync(kind, stop);
-        if (!found.IsEmpty)
+        if (!(await jobs.ListPageAsync(kind, limit: 1, after: null, stop)).IsEmpty)
         {
-            return found;
+            return;
         }
 
         await RequireRootAsync(call, etcd, stop);
@@ -76,8 +58,6 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
             throw new CliException(
                 Unknown, $"There is no job of the kind {kind} under {call.Settings.Root}.", $"Use one of {kinds}.");
         }
-
-        return found;
     }
 
     protected abstract Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop);

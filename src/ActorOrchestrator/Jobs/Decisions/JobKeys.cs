@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
 
@@ -54,6 +55,13 @@ internal sealed class JobKeys
 
     /// <summary>Rewritten with every change of a spec.</summary>
     public EtcdKey PutMarker => EtcdKey.Of($"{_root}put");
+
+    /// <summary>Where the leader publishes its summary of all jobs.</summary>
+    public EtcdKey Summary => EtcdKey.Of($"{_root}summary");
+
+    public string CheckpointsPrefix => $"{_root}checkpoint/";
+
+    public static string PrefixOf<T>(KeyFamily<string, T> family) => Encoding.UTF8.GetString(family.Head);
 
     /// <summary>Splits the path of an assignment into its escaped member id and the rest.</summary>
     public static (string First, string Others) Split(string path) =>

@@ -14,44 +14,36 @@ internal static class InboxAlerts
     private static readonly TimeSpan LongWait = TimeSpan.FromMinutes(5);
 
     /// <summary>At most three alerts for each kind, so that a thousand inboxes do not hide all other alerts.</summary>
-    /// <param name="inboxes">Those that hold something.</param>
-    /// <param name="asOf">The last time at which the inboxes are known to have held that.</param>
-    /// <param name="shouldRun">Whether the job of an inbox is expected to receive.</param>
     public static IEnumerable<Alert> Of(
-        ImmutableArray<InboxStatus> inboxes, DateTimeOffset asOf, Func<InboxStatus, bool> shouldRun)
+        IReadOnlyList<(InboxStatus Inbox, bool ShouldReceive)> inboxes, DateTimeOffset now)
     {
-        IEnumerable<Alert> deadLetters = inboxes.Where(inbox => inbox.DeadLetters > 0)
-            .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => DeadLettersOf([.. kind]));
-        IEnumerable<Alert> failing = inboxes.Where(inbox => IsFailing(inbox) && shouldRun(inbox))
-            .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => FailingOf([.. kind]));
-        IEnumerable<Alert> late = inboxes
-            .Where(inbox => asOf - WaitingSince(inbox) >= LongWait && !IsFailing(inbox) && shouldRun(inbox))
-            .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => LateOf([.. kind]));
-        return deadLetters.Concat(failing).Concat(late);
-
-        bool IsFailing(InboxStatus inbox) => asOf - inbox.FailingSince >= LongFailure;
+        InboxStatus[] receiving = [.. inboxes.Where(one => one.ShouldReceive).Select(one => one.Inbox)];
+        return
+        [
+            .. ByKind(inboxes.Select(one => one.Inbox).Where(inbox => inbox.DeadLetters > 0)).Select(DeadLettersOf),
+            .. ByKind(receiving.Where(inbox => IsFailing(inbox, now))).Select(FailingOf),
+            .. ByKind(receiving.Where(inbox => IsLate(inbox, now) && !IsFailing(inbox, now))).Select(LateOf),
+        ];
     }
 
-    /// <summary>A tally for each kind, also without an inbox, so that a gauge returns to zero.</summary>
-    public static IEnumerable<InboxTally> TalliesOf(
-        IEnumerable<string> kinds, ImmutableArray<InboxStatus> inboxes, DateTimeOffset asOf)
-    {
-        ILookup<string, InboxStatus> byKind = inboxes.ToLookup(inbox => inbox.Kind, StringComparer.Ordinal);
-        foreach (string kind in kinds)
-        {
-            IEnumerable<InboxStatus> same = byKind[kind];
+    public static bool HasAlert(InboxStatus inbox, bool shouldReceive, DateTimeOffset now) =>
+        inbox.DeadLetters > 0 || (shouldReceive && (IsFailing(inbox, now) || IsLate(inbox, now)));
 
-            // The sender's clock may be ahead.
-            DateTimeOffset? oldest = same.Min(inbox => inbox.OldestCommandAt);
-            TimeSpan age = oldest < asOf ? asOf - oldest.Value : TimeSpan.Zero;
-            yield return new InboxTally(
-                kind, same.Sum(inbox => inbox.Commands), same.Sum(inbox => inbox.Reminders),
-                same.Sum(inbox => inbox.DeadLetters), age);
-        }
-    }
+    public static IEnumerable<InboxStatus[]> ByKind(IEnumerable<InboxStatus> inboxes) =>
+        inboxes.GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => kind.ToArray());
+
+    public static string SubjectOf(InboxStatus[] inboxes) =>
+        inboxes is [var only] ? $"{only.Kind}/{only.Id}" : inboxes[0].Kind;
+
+    public static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) =>
+        one is null || other < one ? other : one;
+
+    private static bool IsFailing(InboxStatus inbox, DateTimeOffset now) => now - inbox.FailingSince >= LongFailure;
+
+    private static bool IsLate(InboxStatus inbox, DateTimeOffset now) => now - WaitingSince(inbox) >= LongWait;
 
     private static DateTimeOffset? WaitingSince(InboxStatus inbox) =>
-        new[] { inbox.OldestCommandAt, inbox.NextReminderAt }.Min();
+        Earlier(inbox.OldestCommandAt, inbox.NextReminderAt);
 
     private static Alert DeadLettersOf(InboxStatus[] inboxes)
     {
@@ -88,7 +80,4 @@ internal static class InboxAlerts
                 + $"{worst.Id}. Run `ao inbox list`.";
         return new Alert(Severity.Warning, Area.Job, SubjectOf(inboxes), text) { Code = LateCode, Since = since };
     }
-
-    private static string SubjectOf(InboxStatus[] inboxes) =>
-        inboxes is [var only] ? $"{only.Kind}/{only.Id}" : inboxes[0].Kind;
 }

@@ -7,9 +7,9 @@ internal static class JobAlerts
 {
     public const string KeptCode = "AO-JOB-0345";
 
-    /// <param name="job">The job.</param>
+    /// <param name="state">Of the job.</param>
     /// <param name="hasMembers">Whether any member of its cluster runs.</param>
-    public static HealthState HealthOf(JobStatus job, bool hasMembers) => job.State switch
+    public static HealthState HealthOf(JobState state, bool hasMembers) => state switch
     {
         JobState.Stuck or JobState.Failed => HealthState.Failed,
         JobState.Waiting when !hasMembers => HealthState.NoWorker,
@@ -21,20 +21,26 @@ internal static class JobAlerts
     };
 
     /// <summary>One alert for each kind and state, so that a thousand failing jobs do not hide all others.</summary>
-    /// <param name="jobs">All jobs.</param>
+    /// <param name="jobs">At least those for which <see cref="HasAlert"/> holds.</param>
     /// <param name="waitingSince">When a waiting job began to wait; null if that is not known.</param>
-    public static WorkloadReport ReportOf(
-        ImmutableArray<JobStatus> jobs, Func<JobStatus, DateTimeOffset?>? waitingSince = null)
+    public static ImmutableArray<Alert> Of(
+        IEnumerable<JobStatus> jobs, Func<JobStatus, DateTimeOffset?>? waitingSince = null) =>
+    [
+        .. jobs.Where(HasAlert).GroupBy(job => (job.Kind, State: AlertedStateOf(job), job.IsQuarantined))
+            .Select(same => AlertOf([.. same], same.Key.State, waitingSince ?? (_ => null))),
+    ];
+
+    public static bool HasAlert(JobStatus job) =>
+        AlertedStateOf(job) is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
+
+    /// <summary>Orders lists, the worst first.</summary>
+    public static int RankOf(JobStatus job) => job.State switch
     {
-        IEnumerable<Alert> alerts = jobs.GroupBy(job => (job.Kind, State: AlertedStateOf(job), job.IsQuarantined))
-            .Where(same => same.Key.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting)
-            .Select(same => AlertOf([.. same], same.Key.State, waitingSince ?? (_ => null)));
-        IEnumerable<JobTally> tallies =
-            from kind in jobs.GroupBy(job => job.Kind, StringComparer.Ordinal)
-            from state in Enum.GetValues<JobState>()
-            select new JobTally(kind.Key, state, kind.Count(job => job.State == state));
-        return new WorkloadReport([.. alerts]) { Jobs = [.. tallies] };
-    }
+        JobState.Stuck or JobState.Failed => 0,
+        JobState.Retrying => 1,
+        JobState.Waiting => 2,
+        _ => 3,
+    };
 
     /// <summary>One alert for each kind with finished jobs that would have expired, but for their inboxes.</summary>
     public static IEnumerable<Alert> OfKept(IEnumerable<InboxStatus> inboxes)

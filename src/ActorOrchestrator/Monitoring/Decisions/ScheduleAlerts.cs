@@ -1,10 +1,12 @@
 using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Schedules;
 
 namespace ActorOrchestrator.Monitoring;
 
 /// <summary>Judges the runs of schedules. <see cref="JobAlerts"/> judges the state of their jobs. Pure.</summary>
 internal static class ScheduleAlerts
 {
+    public const string OutboxCode = "AO-JOB-0337";
     public const string FailedCode = "AO-JOB-0340";
     public const string LongRunCode = "AO-JOB-0343";
     public const string CommandsCode = "AO-JOB-0344";
@@ -16,14 +18,27 @@ internal static class ScheduleAlerts
         schedule.History.FirstOrDefault(run => run.Outcome is not ScheduleRunOutcome.Skipped);
 
     /// <param name="schedule">One that is expected to run.</param>
-    /// <param name="asOf">The last time at which its status is known to have been true.</param>
+    /// <param name="now">The current time.</param>
     /// <returns>Null if all is well.</returns>
-    public static Alert? Of(ScheduleStatus schedule, DateTimeOffset asOf)
+    public static Alert? Of(ScheduleStatus schedule, DateTimeOffset now)
     {
         const string Hangs = "The schedule's run takes unusually long, and holds up the next one.";
-        return SeemsToHang(schedule, asOf)
+        return SeemsToHang(schedule, now)
             ? WarningOf(schedule, LongRunCode, Hangs, schedule.RunningSince)
             : FailureOf(schedule);
+    }
+
+    /// <returns>Null below four fifths of the commands that may be unsent.</returns>
+    public static Alert? OfOutbox(ScheduleStatus schedule)
+    {
+        if (!InboxLimits.IsNear(schedule.UnsentCommands, OutboxPlanner.MaxCommands))
+        {
+            return null;
+        }
+
+        string share = InboxLimits.Share(schedule.UnsentCommands, OutboxPlanner.MaxCommands);
+        string text = $"The schedule's outbox has {share} commands. At the limit, a run that enqueues more fails.";
+        return WarningOf(schedule, OutboxCode, text, since: null);
     }
 
     /// <returns>Null unless a run fails, or commands do not reach their jobs.</returns>
@@ -61,11 +76,11 @@ internal static class ScheduleAlerts
         };
 
     // Runs have no timeout by default, and some schedules normally take longer than their interval.
-    private static bool SeemsToHang(ScheduleStatus schedule, DateTimeOffset asOf)
+    private static bool SeemsToHang(ScheduleStatus schedule, DateTimeOffset now)
     {
         TimeSpan? longest = schedule.History.Where(run => run.Outcome is ScheduleRunOutcome.Succeeded)
             .Max(run => run.EndedAt - run.StartedAt);
-        TimeSpan? elapsed = asOf - schedule.RunningSince;
-        return schedule.NextRunAt < asOf && elapsed >= LongRun && elapsed >= 2 * (longest ?? TimeSpan.Zero);
+        TimeSpan? elapsed = now - schedule.RunningSince;
+        return schedule.NextRunAt < now && elapsed >= LongRun && elapsed >= 2 * (longest ?? TimeSpan.Zero);
     }
 }

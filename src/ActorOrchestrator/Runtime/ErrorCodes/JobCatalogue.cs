@@ -145,6 +145,26 @@ internal static class JobCatalogue
             "Deleting a job also deletes its commands, reminders and dead letters.",
             "If they matter, send them again. Before you delete a job, check its inbox with ao inbox show."),
         new(
+            "AO-JOB-0335",
+            "The inbox of a job has reached four fifths of JobOptions.InboxLimit.",
+            "The job is paused or too slow, or has many reminders or dead letters. An entry above 1 KiB counts as 4, "
+                + "16 or 64. At the limit, new commands and reminders for the job are refused.",
+            "Read the inbox with ao inbox show. Let the job run, discard entries, or raise InboxLimit in every "
+                + "process."),
+        new(
+            "AO-JOB-0336",
+            "The inboxes of all jobs together have reached four fifths of TotalInboxLimit.",
+            "Commands, reminders and dead letters all count, and one above 1 KiB counts as 4, 16 or 64. At the limit, "
+                + "new reminders are refused, and so are commands for jobs that are paused or behind.",
+            "Find the entries with ao inbox list. Let their jobs run, discard entries, or raise TotalInboxLimit in "
+                + "every process if etcd has room."),
+        new(
+            "AO-JOB-0337",
+            "A schedule has four fifths of the 250,000 commands that may be unsent.",
+            "One run enqueues that many, or full inboxes refuse the commands of earlier runs. At the limit, a run "
+                + "that enqueues more fails.",
+            "Find a job that refuses commands with ao schedule show, or divide the work among several schedules."),
+        new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",
             "Its code threw or timed out. By default it is retried for three days, and later runs wait behind it.",

@@ -6,6 +6,8 @@ namespace ActorOrchestrator.Schedules;
 /// </summary>
 internal static class OutboxPlanner
 {
+    public const int MaxCommands = 250_000;
+
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(10);
 

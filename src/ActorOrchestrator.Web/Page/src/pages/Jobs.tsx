@@ -5,6 +5,7 @@ import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { count, number, shortened } from '../parts/format'
 import { Mark, type Tone } from '../parts/Mark'
+import { usePages } from '../parts/Paged'
 import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
@@ -22,6 +23,8 @@ const tones: Record<JobState, Tone> = {
   failed: 'bad',
 }
 
+const limit = 50
+
 const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
 
 // Why a job fails matters more than why it is on its member.
@@ -37,7 +40,9 @@ export function Jobs() {
     member: parameter('member'),
     inbox: parameter('inbox'),
   }
-  const list = useLive<JobList>(withQuery('jobs', { ...filter, search: parameter('q') }))
+  const query = { ...filter, search: parameter('q') }
+  const { offset, buttons } = usePages(JSON.stringify(query), limit)
+  const list = useLive<JobList>(withQuery('jobs', { ...query, offset, limit }))
   const chosen = parameter('job')
   return (
     <>
@@ -63,15 +68,9 @@ export function Jobs() {
             <Card
               title={['Jobs', ...Object.values(filter).filter(Boolean)].join(' · ')}
               actions={filter.kind && inboxes.length > 0 && <KindCommands kind={filter.kind} />}
-              note={
-                matches > jobs.length && (
-                  <span class="muted">
-                    The first {jobs.length} of {number(matches)}. Filter to find the others.
-                  </span>
-                )
-              }
             >
               <JobTable jobs={jobs} />
+              {buttons(matches)}
             </Card>
           </>
         )}

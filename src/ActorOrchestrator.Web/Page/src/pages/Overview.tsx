@@ -85,11 +85,13 @@ const codes = {
   failingDelivery: 'AO-JOB-0331',
   deadLetter: 'AO-JOB-0332',
   lateCommand: 'AO-JOB-0333',
+  fullInboxes: 'AO-JOB-0336',
   failedRun: 'AO-JOB-0340',
 }
 
 function linkOf({ area, subject, code }: Concern) {
   if (area === 'store' || area === 'election') return linkTo(area)
+  if (code === codes.fullInboxes) return linkTo('jobs')
   if (code === codes.failedRun) return linkTo('schedules', { schedule: subject.split('/')[1] })
   if (code === codes.deadLetter || code === codes.lateCommand || code === codes.failingDelivery) {
     const inbox = code === codes.deadLetter ? 'dead-letter' : undefined
@@ -244,7 +246,7 @@ const Feeds = () => (
 
 const Jobs = () => (
   <Card title="Jobs" actions={<a href={linkTo('jobs')}>All jobs</a>}>
-    <Loaded live={useLive<JobList>('jobs', 2000)}>
+    <Loaded live={useLive<JobList>('jobs?limit=1', 2000)}>
       {({ states }) => <Facts of={Object.fromEntries(states.map((one) => [one.name, number(one.jobs)]))} />}
     </Loaded>
   </Card>

@@ -2,56 +2,75 @@ using System.Diagnostics.Metrics;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Monitoring;
-using ActorOrchestrator.Testing.Model;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Tests.Monitoring;
 
 /// <summary>
-/// Goal: inboxes and schedules have alerts and gauges, and reading them is rare.
+/// Goal: inboxes and schedules have alerts and gauges.
 /// Method: their keys are written by hand into an etcd in memory, in virtual time.
 /// </summary>
-public sealed class JobSurveyTests
+public sealed class InboxAndScheduleAlertTests : StoredJobsTest
 {
-    private const string Jobs = "/app/__ao__/jobs/";
     private const string Report = "ao.schedules/report";
 
-    private readonly ModelEtcd _etcd = new(new ModelEtcdOptions());
-    private IEtcdClient _client = null!;
-    private JobsWorkload _workload = null!;
+    [Theory]
+    [InlineData(100, 1_000, "Warning k/a AO-JOB-0335")]
+    [InlineData(1_000, 105, "Warning inboxes AO-JOB-0336")]
+    public void Four_fifths_of_a_limit_by_weight_are_an_alert_for_the_leader_and_for_a_reader(
+        int limit, int total, string alert)
+    {
+        var options = new OrchestratorOptions { TotalInboxLimit = total };
+        options.AddJobs<int, int>("k", _ => Task.CompletedTask, kind => kind.InboxLimit = limit);
+        Run(FillAndEmptyAsync, InboxLimits.Of(options));
 
-    private DateTimeOffset Now => _etcd.Time.GetUtcNow();
-
-    private int Requests => _etcd.History.Calls.Length;
-
-    [Fact]
-    public void Empty_inboxes_cost_one_count_and_others_are_read_every_30_seconds_while_the_store_changes() =>
-        Run(async () =>
+        async Task FillAndEmptyAsync()
         {
-            await AddJobAsync("k/a");
-            await ReadAsync();
-            Assert.Equal((1, 0), (Reads("inbox/"), Reads("cursor/")));
-
-            await AddCommandAsync("k/a");
-            for (int second = 0; second < 100; second++)
+            await AddJobAsync("k/a", spec: """{"paused":true}""");
+            await AddJobAsync("k/b");
+            await AddEntryAsync("k/b", InboxKeys.CommandName(1, "1-4"));
+            foreach (string stamp in "1-64 2-4 3-4 4-4 5-1 6-1 7-1".Split(' '))
             {
-                await _client.Kv.PutAsync($"{Jobs}checkpoint/k/a", "1");
-                await ReadAsync(afterSeconds: 1);
+                await AddEntryAsync("k/a", InboxKeys.ReminderName(Now.AddDays(30), stamp));
             }
 
-            Assert.Equal((4, 3), (Reads("inbox/"), Reads("cursor/")));
+            Assert.Empty((await ReadAsync()).Alerts);
 
-            await ReadAsync(afterSeconds: 31);
-            int before = Requests;
-            await ReadAsync(afterSeconds: 600);
-            Assert.Equal(before, Requests);
+            await AddCommandAsync("k/a");
+            Assert.Equal([alert], AlertsOf(await ReadAsync()));
+            Assert.Equal([alert], AlertsOf((await LookAsync()).ReportAt(Now)));
 
-            int Reads(string prefix) => _etcd.History.Calls.Select(call => call.Request).OfType<RangeRequest>()
-                .Count(read => read.Key.ToStringUtf8().Equals(Jobs + prefix, StringComparison.Ordinal));
-        });
+            await AddCommandAsync("k/a"); // A rewritten entry counts once.
+            await Client.Kv.DeleteAsync($"{Jobs}inbox/k/a/{InboxKeys.CommandName(1, "1-1")}");
+            Assert.Empty((await ReadAsync()).Alerts);
+        }
+    }
+
+    [Theory]
+    [InlineData(199_999, false)]
+    [InlineData(200_000, true)]
+    public void Four_fifths_of_the_outbox_of_a_schedule_are_an_alert(int unsent, bool hasAlert) => Run(async () =>
+    {
+        await AddJobAsync(Report);
+        await Client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
+            {"version":1,"expression":"0 * * * *","timeZone":"UTC","handledUntil":"{{Now:O}}",
+             "outbox":{"count":{{unsent}},"sendAt":"{{Now:O}}","refusedSince":null,"error":null},"history":[]}
+            """);
+
+        Assert.Equal(hasAlert ? [$"Warning {Report} AO-JOB-0337"] : [], AlertsOf(await ReadAsync()));
+    });
 
     [Fact]
-    public void A_command_ages_without_a_read_but_only_while_it_is_known_to_wait() => Run(async () =>
+    public void Entries_that_are_older_than_their_job_are_not_its_entries() => Run(async () =>
+    {
+        await AddEntryAsync("k/a", "d/1-1");
+        await AddJobAsync("k/a");
+
+        Assert.Empty((await ReadAsync()).Alerts);
+    });
+
+    [Fact]
+    public void A_command_that_has_waited_for_five_minutes_is_an_alert() => Run(async () =>
     {
         await AddJobAsync("k/a");
         await AddCommandAsync("k/a");
@@ -60,9 +79,6 @@ public sealed class JobSurveyTests
         WorkloadReport late = await ReadAsync(afterSeconds: 11);
         Assert.Equal(["Warning k/a AO-JOB-0333"], AlertsOf(late));
         Assert.Equal(301, (int)late.Inboxes.Single().OldestAge.TotalSeconds);
-
-        await _client.Kv.PutAsync($"{Jobs}checkpoint/k/a", "1");
-        Assert.Equal(301, (int)(await ReadAsync(afterSeconds: 10)).Inboxes.Single().OldestAge.TotalSeconds);
     });
 
     [Theory]
@@ -72,7 +88,7 @@ public sealed class JobSurveyTests
     {
         await AddJobAsync("k/a");
         await AddEntryAsync("k/a", $"{group}/0000000000000001/1-1");
-        await _client.Kv.PutAsync($"{Jobs}inbox/k/a/{group}/0000000000000001/1-1", $$"""
+        await Client.Kv.PutAsync($"{Jobs}inbox/k/a/{group}/0000000000000001/1-1", $$"""
             {"version":1,"type":"T","storedAt":"{{Now:O}}","attempts":3,"retryAt":"{{Now:O}}","error":"down"}
             {}
             """);
@@ -109,7 +125,7 @@ public sealed class JobSurveyTests
         await AddEntryAsync("k/b", "d/2-1");
         Assert.Equal(["Error k AO-JOB-0332"], AlertsOf(await ReadAsync()));
 
-        await _client.Kv.DeleteAsync($"{Jobs}plan/spec/k/a");
+        await Client.Kv.DeleteAsync($"{Jobs}plan/spec/k/a");
 
         Assert.Equal(["Error k/b AO-JOB-0332"], AlertsOf(await ReadAsync()));
     });
@@ -132,8 +148,8 @@ public sealed class JobSurveyTests
     public void A_schedule_that_an_earlier_release_took_for_removed_has_an_alert() => Run(async () =>
     {
         await AddJobAsync(Report);
-        await _client.Kv.DeleteAsync($"{Jobs}plan/claim/{Report}");
-        await _client.Kv.PutAsync($"{Jobs}plan/wait/{Report}", """{"why":"removed","isRemoved":true}""");
+        await Client.Kv.DeleteAsync($"{Jobs}plan/claim/{Report}");
+        await Client.Kv.PutAsync($"{Jobs}plan/wait/{Report}", """{"why":"removed","isRemoved":true}""");
 
         WorkloadReport report = await ReadAsync(afterSeconds: 600);
 
@@ -172,7 +188,7 @@ public sealed class JobSurveyTests
         int minutes, int nextDueAfter, int usualMinutes, bool hasAlert) => Run(async () =>
         {
             await AddJobAsync(Report);
-            await _client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
+            await Client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
                 {"version":1,"expression":"0 * * * *","timeZone":"UTC","handledUntil":"{{Now:O}}",
                  "nextRunAt":"{{Now.AddMinutes(nextDueAfter):O}}",
                  "run":{"dueAt":"{{Now:O}}","isManual":false,"member":"n1","startedAt":"{{Now:O}}"},
@@ -207,18 +223,15 @@ public sealed class JobSurveyTests
             GaugesOf(await ReadAsync(afterSeconds: 40)));
     });
 
-    private static string[] AlertsOf(WorkloadReport report) =>
-        [.. report.Alerts.Select(alert => $"{alert.Severity} {alert.Subject} {alert.Code}")];
-
     private static List<string> GaugesOf(WorkloadReport report)
     {
-        using var instruments = new Instruments(nameof(JobSurveyTests));
+        using var instruments = new Instruments(nameof(InboxAndScheduleAlertTests));
         new AlertTelemetry(instruments, NullLogger.Instance).Export([], [report with { Jobs = [] }]);
         List<string> series = [];
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
-            if (instrument.Meter.Tags?.Any(tag => tag.Value is nameof(JobSurveyTests)) is true)
+            if (instrument.Meter.Tags?.Any(tag => tag.Value is nameof(InboxAndScheduleAlertTests)) is true)
             {
                 listener.EnableMeasurementEvents(instrument);
             }
@@ -240,44 +253,11 @@ public sealed class JobSurveyTests
         }
     }
 
-    private void Run(Func<Task> test) => _etcd.Time.Run(
-        async () =>
-        {
-            await using IEtcdClient client = _etcd.CreateClient("test");
-            (_client, _workload) = (client, new JobsWorkload(client, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time));
-            await test();
-        },
-        limit: TimeSpan.FromHours(4));
-
-    private async Task<WorkloadReport> ReadAsync(int afterSeconds = 0)
-    {
-        await Task.Delay(TimeSpan.FromSeconds(afterSeconds), _etcd.Time);
-        return await _workload.ReadAsync(_etcd.Revision, CancellationToken.None);
-    }
-
-    private async Task AddJobAsync(string path, string spec = "{}")
-    {
-        await _client.Kv.PutAsync($"{Jobs}plan/spec/{path}", $"{spec}\n1");
-        await _client.Kv.PutAsync($"{Jobs}cursor/{path}/tail", "");
-        if (spec is "{}")
-        {
-            await _client.Kv.PutAsync($"{Jobs}plan/claim/{path}", """{"member":"n1"}""");
-        }
-    }
-
-    private Task AddCommandAsync(string path) => AddEntryAsync(path, InboxKeys.CommandName(1, "1-1"));
-
-    private Task AddReminderAsync(string path, DateTimeOffset dueAt) =>
-        AddEntryAsync(path, InboxKeys.ReminderName(dueAt, "1-1"));
-
-    private async Task AddEntryAsync(string path, string name) => await _client.Kv.PutAsync(
-        $"{Jobs}inbox/{path}/{name}", $$"""{"version":1,"type":"Charge","storedAt":"{{Now:O}}"}""" + "\n{}");
-
     private async Task SaveScheduleAsync(string outcomes, string run = "null")
     {
         IEnumerable<string> history =
             outcomes.Split(' ').Select(outcome => $$"""{"dueAt":"{{Now:O}}","outcome":"{{outcome}}"}""");
-        await _client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
+        await Client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
             {"version":1,"expression":"0 0 1 1 *","timeZone":"UTC","handledUntil":"{{Now:O}}",
              "nextRunAt":"2001-01-01T00:00:00Z","run":{{run}},"history":[{{string.Join(',', history)}}]}
             """);
