@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.Interop.Tests.Cli;
+using ActorOrchestrator.Interop.Tests.Snapshots;
 
 namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 
@@ -59,9 +60,12 @@ internal sealed class KillableCluster(EtcdEndpoint etcd) : IAsyncDisposable
     public async Task<JsonNode[]> UntilAsync(Func<JsonNode[], bool> wanted, string what)
     {
         using var patience = new CancellationTokenSource(RealTime.Patience * 2, RealTime.Clock);
+
+        // A new process for each poll would take a core from the nodes that are waited for.
+        using var ao = new AoShell();
         while (true)
         {
-            (int exit, string output) = await RunAsync("dm", "status", "-o", "json");
+            (int exit, string output) = await ao.TryAsync($"dm status -o json --endpoints {etcd} --timeout 50s");
             Assert.True(exit is ExitCodes.Done or ExitCodes.Unhealthy, output);
             JsonNode[] all =
                 [.. JsonNode.Parse(output.Split('\n').First(line => line is ['[', ..]))!.AsArray().Select(one => one!)];
