@@ -6,6 +6,7 @@ set -eu
 cache=$1 name=$2
 shift 2
 apt=$cache/debian/apt root=$cache/debian/$name
+[ "$name" != etcd-current ] || apt=$apt-unstable
 mkdir -p "$apt/lists/partial" "$cache/bin"
 
 # Several checkouts share the cache. The program's launcher is written last, so an interrupted run is repeated.
@@ -22,13 +23,26 @@ APT::Sandbox::User "$(id -un)";
 #clear APT::Update;
 APT::Update::Error-Mode "any";
 END
+
+# A current etcd comes from Debian unstable, through the mirror that the system uses.
+if [ "$name" = etcd-current ]; then
+    # shellcheck disable=SC2016 # apt expands the field.
+    mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' | grep '/debian/$' | head -n 1)
+    [ -n "$mirror" ] || { echo "This system has no Debian mirror."; exit 1; }
+    keys=/usr/share/keyrings/debian-archive-keyring.gpg
+    echo "deb [signed-by=$keys target=Packages] $mirror sid main" >"$apt/sources.list"
+    echo "Dir::Etc { SourceList \"$apt/sources.list\"; SourceParts \"-\"; };" >>"$apt/apt.conf"
+fi
+
 private_apt() { LC_ALL=C apt-get -q -c "$apt/apt.conf" "$@"; }
 
 # Only a complete update is reused. A source that is unreachable is not fatal: the package may come from another.
 [ -n "$(find "$apt" -maxdepth 1 -name updated -mmin -10)" ] || { private_apt update && touch "$apt/updated"; } || true
 
-# The C library has to stay the one that belongs to the system's loader.
-plan=$(private_apt --simulate --no-install-recommends install "$@")
+# The C library has to stay the one that belongs to the system's loader. The libraries of unstable would need a
+# newer one, and etcd needs none of them.
+plan=
+[ "$name" = etcd-current ] || plan=$(private_apt --simulate --no-install-recommends install "$@")
 dependencies=$(echo "$plan" | awk '$1 == "Inst" && $2 !~ /^libc6|^libc-/ { print $2 }')
 
 rm -rf "$root"
@@ -66,6 +80,7 @@ case $name in
     etcd)
         launcher etcdctl usr/bin/etcdctl
         launcher etcd usr/bin/etcd ;;
+    etcd-current) launcher etcd-current usr/bin/etcd ;;
     mariadbd)
         for client in mariadb mariadb-binlog mariadb-dump; do launcher $client usr/bin/$client; done
         # MariaDB wants --no-defaults first, and its script cannot handle a space in --basedir.

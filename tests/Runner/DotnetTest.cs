@@ -58,7 +58,7 @@ internal sealed class DotnetTest(string folder, string? temporary)
             job.Project.Name, process.ExitCode, Stopwatch.GetElapsedTime(began),
             hasResults ? TestResult.Read(XDocument.Load(trx)) : []);
 
-        // In one piece, because the other lane prints too. A project in which a filter found nothing has no line.
+        // In one piece, because other lanes print too. A project in which a filter found nothing has no line.
         if (!cancellation.IsCancellationRequested && (result.ExitCode != 0 || !result.Tests.IsEmpty))
         {
             Console.WriteLine((result.ExitCode == 0 ? "" : output) + Report.LineOf(result));

@@ -23,6 +23,18 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
 
     public static readonly Need EtcdWhenSlow = Etcd with { Property = "NeedsEtcdWhenSlow", IsSlow = true };
 
+    public static readonly Need CurrentEtcd = new(
+        "NeedsCurrentEtcd",
+        "etcd of Debian unstable",
+        ["etcd-server"],
+        () => Exists(Variable("AO_CURRENT_ETCD") ?? "etcd-current"))
+    {
+        ChosenBy = IfSet("AO_CURRENT_ETCD"),
+        Launcher = "etcd-current",
+        IsSlow = true,
+        Fallback = "The default etcd runs in its place. Set AO_CURRENT_ETCD to use a current release.",
+    };
+
     // Packages that the machine has already are unpacked only if they are named, and the launchers need all four.
     public static readonly Need MariaDb = new(
         "NeedsMariaDb",
@@ -70,7 +82,7 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
-        Etcd, EtcdWhenSlow, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Wine,
+        Etcd, EtcdWhenSlow, CurrentEtcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Wine,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
             ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),
@@ -82,6 +94,10 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
 
     /// <summary>How conda-forge installs it, if Debian lacks it.</summary>
     public CondaPackages? Conda { get; init; }
+
+    /// <summary>What happens without it, if it is optional. An optional program is never installed system-wide.
+    /// </summary>
+    public string? Fallback { get; init; }
 
     /// <summary>Whether only slow tests use it, whichever project asks for it.</summary>
     public bool IsSlow { get; init; }

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using ActorOrchestrator.TestRunner;
 
 // .ci/build.cs starts this in the root of the checkout: "prepare [option...]" before the build and "run [option...]"
-// after it, or "install" alone.
+// after it, or "install" alone, or "bench" to get the servers of the job benchmarks.
 const int Interrupted = 130;
 
 Selection selection;
@@ -39,11 +39,14 @@ int Install()
         HasProgram = Need.Exists,
         Execute = InstallLog.Execute,
     };
-    Need[] needs = [.. args[0] is "prepare" ? projects.SelectMany(selection.NeedsOf) : projects.SelectMany(All)];
-    bool mayContinue = setup.Install(needs) && (args[0] is "prepare" || needs.All(need => need.IsInstalled()));
+    Need[] needs = args[0] switch
+    {
+        "prepare" => [.. projects.SelectMany(selection.NeedsOf)],
+        "bench" => [Need.Etcd, Need.CurrentEtcd],
+        _ => [.. projects.SelectMany(project => project.Needs).Where(need => need.Fallback is null)],
+    };
+    bool mayContinue = setup.Install(needs) && (!isSystemWide || needs.All(need => need.IsInstalled()));
     return mayContinue ? 0 : 1;
-
-    static IEnumerable<Need> All(TestProject project) => project.Needs;
 }
 
 async Task<int> RunAsync()
@@ -62,8 +65,9 @@ async Task<int> RunAsync()
     if (selection is { IsUnit: false, Filter: null }) // For a few tests it costs more than it saves.
     {
         Console.Write("Compiling ahead of time … ");
+        string[] programs = selection.IsSlow ? [Path.Combine("tests", "Benchmarks", "bin", "Debug", "net10.0")] : [];
         await new ReadyToRun(Path.Combine("artifacts", "ready-to-run"))
-            .ApplyAsync(jobs.Select(job => Path.GetDirectoryName(job.Project.Assembly)!));
+            .ApplyAsync([.. programs, .. jobs.Select(job => Path.GetDirectoryName(job.Project.Assembly)!)]);
         Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
     }
 
@@ -85,7 +89,7 @@ async Task<int> RunAsync()
     return report.HasPassed ? 0 : 1;
 
     Task<ImmutableArray<ProjectResult>> RunJobsAsync(ImmutableArray<Job> some) =>
-        Lanes.RunAsync(some, job => dotnet.RunAsync(job, stop.Token), stop.Token);
+        Lanes.RunAsync(some, selection.WaitingLanes, job => dotnet.RunAsync(job, stop.Token), stop.Token);
 
     void Stop(PosixSignalContext signal)
     {

@@ -38,13 +38,20 @@ internal sealed class Setup
             }
         }
 
-        Need[] still = [.. missing.Where(need => !need.IsInstalled())];
-        foreach (Need need in still)
+        bool isComplete = true;
+        foreach (Need need in missing.Where(need => !need.IsInstalled()))
         {
+            if (need is { Fallback: { } fallback, ChosenBy: null })
+            {
+                Output.WriteLine($"{need.Name} is missing. {fallback}");
+                continue;
+            }
+
+            isComplete = false;
             Output.WriteLine($"{need.Name} is missing{(IsCi ? "" : ", so its tests will be skipped")}. {Advice(need)}");
         }
 
-        return !IsCi || still is [];
+        return !IsCi || isComplete;
     }
 
     private IEnumerable<Step> DebianSteps(Need[] missing)

@@ -23,8 +23,8 @@ internal sealed record TestProject(
         .. from folder in Directory.GetDirectories("tests", "*.Tests").Order(StringComparer.Ordinal)
            from file in Directory.GetFiles(folder, "*.csproj")
            let project = Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file))
-           // The longest first, or one core would finish them alone. Those with servers just for --slow are long.
-           orderby project.IsSlow descending, project.Needs.Count(need => need.IsSlow) descending
+           // The longest first, or one core would finish them alone. Those that need many programs are long.
+           orderby project.Needs.Length descending, project.Needs.Count(need => need.IsSlow) descending
            select project,
     ];
 

@@ -122,6 +122,24 @@ public sealed class SetupTests
             $"{_output}".Trim());
     }
 
+    [Theory]
+    [InlineData(null, true, "A is missing. B runs in its place.")]
+    [InlineData("AO_A", false, "Correct or unset AO_A")]
+    public void CI_continues_without_an_optional_program_unless_a_variable_names_it(
+        string? chosenBy, bool continues, string message)
+    {
+        var need = new Need("NeedsA", "A", ["a-server"], () => false)
+        {
+            Launcher = "ad",
+            Fallback = "B runs in its place.",
+            ChosenBy = chosenBy,
+        };
+
+        Assert.Equal(continues, Install(answer: null, isCi: true, exitCode: 100, need: need, isSystemWide: false));
+
+        Assert.Contains(message, $"{_output}", StringComparison.Ordinal);
+    }
+
     private bool Install(
         string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0, string? chosenBy = null,
         Need? need = null, bool isSystemWide = true)

@@ -29,6 +29,21 @@ public sealed record EtcdBinary(string Path, params ImmutableArray<string> Befor
     /// <summary>The one that tests use which need only one.</summary>
     public static EtcdBinary First => Real[0];
 
+    /// <summary>The release that AO_CURRENT_ETCD names, else the unpacked one of Debian unstable. Without either it is
+    /// <see cref="First"/>, so that TLS, logins and three members are still tested.</summary>
+    public static EtcdBinary Current
+    {
+        get
+        {
+            if (Environment.GetEnvironmentVariable("AO_CURRENT_ETCD") is { Length: > 0 } named)
+            {
+                return new(named);
+            }
+
+            return Prerequisites.Find("etcd-current") is { } unpacked ? new(unpacked) : First;
+        }
+    }
+
     /// <summary>The etcdctl that lies beside it, else the one on the PATH.</summary>
     public string Ctl
     {
@@ -38,5 +53,14 @@ public sealed record EtcdBinary(string Path, params ImmutableArray<string> Befor
             string beside = System.IO.Path.Combine(folder ?? "", "etcdctl");
             return folder is { Length: > 0 } && File.Exists(beside) ? beside : "etcdctl";
         }
+    }
+
+    /// <summary>Such as <c>etcd 3.5.30</c>.</summary>
+    public async Task<string> VersionAsync()
+    {
+        const string Label = "etcd Version: ";
+        await using var etcd = ToolProcess.Start(Path, [.. Before, "--version"]);
+        string line = await etcd.LineAsync(one => one.StartsWith(Label, StringComparison.Ordinal), "its version");
+        return $"etcd {line[Label.Length..]}";
     }
 }

@@ -45,6 +45,9 @@ public sealed class ServerCluster(ImmutableArray<ServerProcess> founders) : IAsy
         return Members[at];
     }
 
+    /// <summary>SIGTERM for all.</summary>
+    public Task StopAsync() => Task.WhenAll(Members.Select(member => member.StopAsync()));
+
     /// <summary>SIGKILL for all.</summary>
     public Task KillAsync() => Task.WhenAll(Members.Select(member => member.KillAsync()));
 

@@ -45,8 +45,8 @@ public sealed class ServerProcess : IAsyncDisposable
     /// <summary>Data and certificates.</summary>
     public string Folder { get; }
 
-    /// <summary>The certificates, if it serves TLS.</summary>
-    public TlsFiles? Tls { get; }
+    /// <summary>The certificates, if it serves TLS. Members that start together share them.</summary>
+    public TlsFiles? Tls { get; private set; }
 
     public EtcdEndpoint Endpoint => new(IPAddress.Loopback.ToString(), ClientPort, _options.Tls);
 
@@ -169,7 +169,12 @@ public sealed class ServerProcess : IAsyncDisposable
             .. Enumerable.Range(0, options.Members)
                 .Select(i => new ServerProcess(options, $"m{i}", ports[2 * i + 1], ports[2 * i])),
         ];
-        Array.ForEach(servers, server => server._clusterFlags = [InitialCluster(servers)]);
+        foreach (ServerProcess server in servers)
+        {
+            server._clusterFlags = [InitialCluster(servers)];
+            server.Tls = servers[0].Tls;
+        }
+
         return [.. servers];
     }
 

@@ -6,20 +6,20 @@ namespace ActorOrchestrator.Tests.Jobs.Contract;
 
 /// <summary>The <see cref="JobContract"/> on real processes and a real etcd. This process is their client.</summary>
 [Trait(Tier.Name, Tier.Slow)]
-public sealed class ProcessContractTests : JobContract
+public class ProcessContractTests : JobContract
 {
     private readonly List<ToolProcess> _workers = [];
-    private ServerProcess? _etcd;
+    private EtcdDeployment? _etcd;
     private IHost? _client;
 
     private IJobs<string> Jobs => _client!.Services.GetRequiredService<IJobs<string>>();
 
     public override async Task InitializeAsync()
     {
-        _etcd = await ServerProcess.StartAsync();
+        _etcd = await StartEtcdAsync();
         StartWorker("a");
-        string endpoint = $"{_etcd.Endpoint}";
-        _client = Hosts.Build(services => ContractWorker.AddTo(services, endpoint, "client", isClient: true));
+        string etcd = _etcd.ConnectionString;
+        _client = Hosts.Build(services => ContractWorker.AddTo(services, etcd, "client", isClient: true));
         await _client.StartAsync();
         await Jobs.PutAsync(ContractWorker.Id, Folder);
     }
@@ -37,6 +37,8 @@ public sealed class ProcessContractTests : JobContract
         await base.DisposeAsync();
     }
 
+    protected virtual Task<EtcdDeployment> StartEtcdAsync() => EtcdDeployment.StartPlainAsync();
+
     protected override Task<string> AskAsync(string what, int number = 0) =>
         Jobs.AskAsync<string>(ContractWorker.Id, new Work(what, number));
 
@@ -45,7 +47,7 @@ public sealed class ProcessContractTests : JobContract
 
     protected override async Task LoseAsync()
     {
-        await using var etcd = EtcdClient.Connect($"{_etcd!.Endpoint}");
+        await using var etcd = EtcdClient.Connect(_etcd!.ConnectionString);
         RangeResponse claims = await etcd.Kv.GetAsync(KeyRange.Prefix("/app/__ao__/jobs/plan/claim/"));
         await etcd.Lease.RevokeAsync(claims.Kvs.Single().Lease);
     }
@@ -59,5 +61,5 @@ public sealed class ProcessContractTests : JobContract
     }
 
     private void StartWorker(string member) => _workers.Add(ToolProcess.Start(
-        "dotnet", [typeof(ContractWorker).Assembly.Location, nameof(ContractWorker), $"{_etcd!.Endpoint}", member]));
+        "dotnet", [typeof(ContractWorker).Assembly.Location, nameof(ContractWorker), _etcd!.ConnectionString, member]));
 }

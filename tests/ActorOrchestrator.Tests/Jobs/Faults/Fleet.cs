@@ -1,9 +1,9 @@
 namespace ActorOrchestrator.Tests.Jobs.Faults;
 
-/// <summary>Processes of <see cref="WitnessedService"/>, each behind its own proxy, and what can be done to them.
+/// <summary>Processes of <see cref="WitnessedService"/>, each behind its own proxies, and what can be done to them.
 /// </summary>
 /// <param name="program">Runs that service, and may run more beside it.</param>
-internal sealed class Fleet(ServerProcess etcd, string folder, string program = nameof(WitnessedService))
+internal sealed class Fleet(EtcdDeployment etcd, string folder, string program = nameof(WitnessedService))
     : IAsyncDisposable
 {
     public const int Size = 3;
@@ -63,9 +63,10 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
                 await CutAsync(victim, fault.Variant);
                 break;
             case FaultKind.EtcdAway:
-                await (fault.Variant % 2 == 0 ? etcd.StopAsync() : etcd.KillAsync());
+                await KillEtcdMembersInTurnAsync();
+                await (fault.Variant % 2 == 0 ? etcd.Cluster.StopAsync() : etcd.Cluster.KillAsync());
                 await UntilAsync("all instances end without etcd", _ => Instances().Select(start => $"{start}"));
-                await etcd.RestartAsync();
+                await etcd.Cluster.RestartAsync();
                 break;
             case FaultKind.RollingDeploy:
                 await DeployAsync();
@@ -100,9 +101,10 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
     private Node Start(string? member = null)
     {
         string name = $"p{++_started}";
-        var proxy = new TcpProxy(etcd.ClientPort);
+        TcpProxy[] links = [.. etcd.Cluster.Members.Select(server => new TcpProxy(server.ClientPort))];
+        string connection = etcd.ConnectionStringThrough(links.Select(link => link.Port));
         member ??= name;
-        _nodes.Add(new Node(name, member, proxy, Program.Start(program, $"{proxy.Endpoint}", folder, name, member)));
+        _nodes.Add(new Node(name, member, links, Program.Start(program, connection, folder, name, member)));
         return _nodes[^1];
     }
 
@@ -110,7 +112,7 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
     {
         _nodes.Remove(node);
         await node.Process.DisposeAsync();
-        await node.Proxy.DisposeAsync();
+        await Task.WhenAll(node.Links.Select(link => link.DisposeAsync().AsTask()));
     }
 
     private async Task TerminateAsync(Node node)
@@ -121,9 +123,24 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
         await RemoveAsync(node);
     }
 
-    private async Task CutAsync(Node node, int variant)
+    // One of them is etcd's leader, so the work has to continue after an election.
+    private async Task KillEtcdMembersInTurnAsync()
     {
-        TcpProxy link = node.Proxy;
+        if (etcd.Cluster.Members.Length == 1)
+        {
+            return;
+        }
+
+        foreach (ServerProcess member in etcd.Cluster.Members)
+        {
+            await member.KillAsync();
+            await UntilRecoveredAsync();
+            await member.RestartAsync();
+        }
+    }
+
+    private static void Cut(TcpProxy link, int variant)
+    {
         switch (variant % 3)
         {
             case 0:
@@ -139,13 +156,20 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
                 link.Down.Pause();
                 break;
         }
+    }
 
+    private async Task CutAsync(Node node, int variant)
+    {
+        Array.ForEach(node.Links, link => Cut(link, variant));
         await UntilReplacedAsync(node);
 
         // What was held back arrives now, long after it was sent.
-        link.Accept();
-        link.Up.Resume();
-        link.Down.Resume();
+        foreach (TcpProxy link in node.Links)
+        {
+            link.Accept();
+            link.Up.Resume();
+            link.Down.Resume();
+        }
     }
 
     private async Task DeployAsync()
@@ -201,7 +225,7 @@ internal sealed class Fleet(ServerProcess etcd, string folder, string program = 
         }
     }
 
-    private sealed record Node(string Name, string Member, TcpProxy Proxy, ToolProcess Process)
+    private sealed record Node(string Name, string Member, TcpProxy[] Links, ToolProcess Process)
     {
         public bool Wrote(Entry entry) => Name.Equals(entry.Process, StringComparison.Ordinal);
     }

@@ -18,11 +18,37 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         : Enum.GetValues<FaultKind>().Length;
 
     [UnixFact]
-    public Task Jobs_keep_their_laws_and_run_again_after_each_fault() => Seeds.ForEachAsync(1, async seed =>
+    public Task Jobs_keep_their_laws_and_run_again_after_each_fault() =>
+        Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: false));
+
+    [UnixFact]
+    public Task Jobs_keep_their_laws_on_the_recommended_etcd() =>
+        Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: true));
+
+    internal static string Counts<T>(IEnumerable<T> items)
+        where T : notnull =>
+        string.Join(", ", items.Order().CountBy(item => item).Select(count => $"{count.Value} x {count.Key}"));
+
+    internal static Task<EtcdDeployment> StartEtcdAsync(bool isRecommended) =>
+        isRecommended ? EtcdDeployment.StartRecommendedAsync() : EtcdDeployment.StartPlainAsync();
+
+    // From here, so that the processes need no retries of their own.
+    internal static async Task PutJobsAsync(EtcdDeployment etcd)
+    {
+        await using var client = EtcdClient.Connect(etcd.ConnectionString);
+        var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
+        var spec = new JobSpec { Value = ByteString.CopyFromUtf8("\"work\"") };
+        foreach (string job in WitnessedService.Jobs)
+        {
+            await jobs.PutAsync("steps", job, spec, CancellationToken.None);
+        }
+    }
+
+    private async Task CheckAsync(int seed, bool isRecommended)
     {
         string folder = Directory.CreateTempSubdirectory("ao-witness-").FullName;
         output.WriteLine($"The witness is in {folder}.");
-        await RunAsync([.. Fault.Plan(seed, FaultCount)], folder);
+        await RunAsync([.. Fault.Plan(seed, FaultCount)], folder, isRecommended);
 
         var history = new History(new WitnessReader(folder).Read(), WitnessedService.Ttl);
         output.WriteLine($"Lines: {Counts(history.Entries.Select(entry => entry.Act))}");
@@ -34,27 +60,11 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         ];
         Assert.True(broken is [], string.Join('\n', broken));
         Directory.Delete(folder, recursive: true);
-    });
-
-    internal static string Counts<T>(IEnumerable<T> items)
-        where T : notnull =>
-        string.Join(", ", items.Order().CountBy(item => item).Select(count => $"{count.Value} x {count.Key}"));
-
-    // From here, so that the processes need no retries of their own.
-    internal static async Task PutJobsAsync(ServerProcess etcd)
-    {
-        await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
-        var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
-        var spec = new JobSpec { Value = ByteString.CopyFromUtf8("\"work\"") };
-        foreach (string job in WitnessedService.Jobs)
-        {
-            await jobs.PutAsync("steps", job, spec, CancellationToken.None);
-        }
     }
 
-    private async Task RunAsync(Fault[] plan, string folder)
+    private async Task RunAsync(Fault[] plan, string folder, bool isRecommended)
     {
-        await using ServerProcess etcd = await ServerProcess.StartAsync();
+        await using EtcdDeployment etcd = await StartEtcdAsync(isRecommended);
         await PutJobsAsync(etcd);
         await using var fleet = new Fleet(etcd, folder);
         await fleet.StartAsync();

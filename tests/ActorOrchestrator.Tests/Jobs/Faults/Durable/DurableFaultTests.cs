@@ -20,7 +20,11 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
 
     [UnixFact]
     public Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_through_faults() =>
-        Seeds.ForEachAsync(1, RunAsync);
+        Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: false));
+
+    [UnixFact]
+    public Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_on_the_recommended_etcd() =>
+        Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: true));
 
     // A rolling deploy only repeats SIGTERM, and a graceful stop of etcd loses no answer, so etcd is always killed.
     private static Fault[] Plan(int seed) =>
@@ -68,13 +72,13 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
         }
     }
 
-    private async Task RunAsync(int seed)
+    private async Task RunAsync(int seed, bool isRecommended)
     {
         string folder = Directory.CreateTempSubdirectory("ao-bank-").FullName;
         output.WriteLine($"The journal is in {folder}.");
         var journal = new TransferJournal(folder);
-        await using ServerProcess etcd = await ServerProcess.StartAsync();
-        await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
+        await using EtcdDeployment etcd = await JobFaultTests.StartEtcdAsync(isRecommended);
+        await using var client = EtcdClient.Connect(etcd.ConnectionString);
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
         Task<BankAudit> history = BankAudit.FollowAsync(client);
         await Task.WhenAll(JobFaultTests.PutJobsAsync(etcd), PutAccountsAsync(jobs));
