@@ -21,7 +21,7 @@ const string Help = """
         --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
-                            jobs durable, migration, mysql or capture with the rows wanted
+                            jobs durable, jobs scale, migration, mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it
@@ -185,6 +185,11 @@ int Bench()
     {
         // As in ao: threads that spin take their time from the servers on the same cores.
         Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
+    }
+
+    if (passedOn is ["jobs", "scale" or "durable", ..] && InTurn(BuildRunner, () => CallRunner("bench")) != 0)
+    {
+        return 1;
     }
 
     // The peers are the servers that the tests have unpacked, unless the machine has its own.

@@ -4,6 +4,7 @@ using Benchmarks.Core;
 using Benchmarks.Etcd;
 using Benchmarks.Jobs;
 using Benchmarks.Jobs.Durable;
+using Benchmarks.Jobs.Scale;
 using Benchmarks.Migration;
 using Benchmarks.MySql;
 using Benchmarks.Server;
@@ -17,6 +18,12 @@ if (args is [MemberProgram.Verb, var runner, var name, var address])
 {
     await MemberProgram.RunAsync(Enum.Parse<Runner>(runner), name, address);
     return 0;
+}
+
+if (args is [ScaleProgram.Verb, var member, var etcd, var inboxLimit])
+{
+    await ScaleProgram.RunAsync(member, etcd, inboxLimit);
+    return Environment.ExitCode; // The orchestrator sets it if its drain is cut off.
 }
 
 if (args is [SoakProgram.Verb, .. var settings])
@@ -49,6 +56,8 @@ switch (args)
         return await CoreBenchmarks.RunAsync(rows);
     case ["jobs", "durable", .. var rows]:
         return await DurableBenchmarks.RunAsync(rows);
+    case ["jobs", "scale", .. var rows]:
+        return await ScaleBenchmarks.RunAsync(rows);
     case ["jobs", .. var rows]:
         return await JobBenchmarks.RunAsync(rows);
     case ["migration", .. var rows]:
@@ -65,8 +74,8 @@ switch (args)
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, migration, "
-                + "mysql, capture or soak with their rows.");
+                + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, jobs scale, "
+                + "migration, mysql, capture or soak with their rows.");
         return 2;
 }
 

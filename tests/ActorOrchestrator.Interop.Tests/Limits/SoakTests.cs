@@ -17,13 +17,7 @@ public sealed class SoakTests
     public async Task The_short_soak_passes(string row)
     {
         Databases.Require(ServerKind.MariaDb);
-        string output = Path.GetRelativePath(
-            Checkout.PathOf("tests/ActorOrchestrator.Interop.Tests"), AppContext.BaseDirectory);
-        string benchmarks = Path.Combine(Checkout.PathOf("tests/Benchmarks"), output, "Benchmarks.dll");
 
-        await using var soak = ToolProcess.Start("dotnet", [benchmarks, "soak", row, "--short"]);
-        await soak.ExitAsync().WaitAsync(3 * RealTime.Patience, RealTime.Clock);
-
-        Assert.True(soak.ExitCode == 0, soak.Output);
+        await BenchmarkProgram.RunAsync("soak", row, "--short");
     }
 }

@@ -19,6 +19,8 @@ internal sealed record Figure(string What, double Value, string Unit)
 
     public Figure AtMost(double limit) => this with { Limit = limit };
 
+    public Figure AtMostTimes(double factor, double peer) => this with { Peer = peer, Limit = factor * peer };
+
     public Figure AtLeast(double limit) => this with { Limit = limit, IsFloor = true };
 
     /// <summary>Less is better, and the peer's figure is a limit too.</summary>

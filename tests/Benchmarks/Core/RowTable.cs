@@ -14,7 +14,7 @@ internal sealed record Row(string Name, string What, Func<int, IAsyncEnumerable<
 internal static class RowTable
 {
     // A row that hangs must not hold the others back.
-    private static readonly TimeSpan RowMax = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan RowMax = TimeSpan.FromMinutes(5);
 
     /// <summary>Runs the rows that are named; all if none is.</summary>
     /// <param name="rows">All that there are.</param>

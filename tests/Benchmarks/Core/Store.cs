@@ -55,7 +55,14 @@ internal static class Store
     public static async Task<double> CountAsync(EtcdProcess etcd, string counter, string? label = null)
     {
         using var http = new HttpClient();
-        string all = await http.GetStringAsync(new Uri($"{etcd.Endpoint}/metrics")).ConfigureAwait(false);
+        return await CountAsync(http, etcd.Endpoint, counter, label).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="CountAsync(EtcdProcess, string, string?)"/>
+    public static async Task<double> CountAsync(
+        HttpClient http, EtcdEndpoint etcd, string counter, string? label = null)
+    {
+        string all = await http.GetStringAsync(new Uri($"{etcd}/metrics")).ConfigureAwait(false);
         return all.Split('\n')
             .Where(line => line.StartsWith(counter + (label is null ? " " : "{"), StringComparison.Ordinal)
                 && (label is null || line.Contains($"\"{label}\"", StringComparison.Ordinal)))

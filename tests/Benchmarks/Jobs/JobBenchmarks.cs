@@ -11,7 +11,7 @@ internal static class JobBenchmarks
         new("kill", "the leader's process gets SIGKILL", _ => PauseRows.KillAsync()),
         new("idle", "three processes with 1,000 jobs that have nothing to do", _ => IdleJobsRow.RunAsync()),
         new("messages", "asking a job on another process; peer: Akka.Remote", _ => MessageRow.RunAsync()),
-        new("scale", "10,000 jobs on 10 members of one process; peer: 1,000 jobs", _ => ScaleRow.RunAsync()),
+        new("start", "10,000 jobs on 10 members of one process; peer: 1,000 jobs", _ => StartRow.RunAsync()),
     ];
 
     /// <summary>Runs the rows that are named; all if none is.</summary>

@@ -1,15 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Threading.Channels;
+using ActorOrchestrator.TestSupport;
 
 namespace Benchmarks.Jobs;
 
-/// <summary>A process that runs <see cref="MemberProgram"/>. It ends with this one.</summary>
+/// <summary>A process that speaks the protocol of <see cref="MemberProgram"/>. It ends with this one.</summary>
 internal sealed class MemberProcess : IDisposable
 {
     private const int LogLinesKept = 20;
-
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
     private readonly Process _process;
     private readonly Witness _witness;
@@ -17,10 +16,10 @@ internal sealed class MemberProcess : IDisposable
     private readonly Channel<string> _log = Channel.CreateBounded<string>(
         new BoundedChannelOptions(LogLinesKept) { FullMode = BoundedChannelFullMode.DropOldest });
 
-    public MemberProcess(Runner runner, string name, string address, Witness witness)
+    public MemberProcess(string name, string[] program, Witness witness)
     {
         (Name, _witness) = (name, witness);
-        string[] arguments = [typeof(MemberProgram).Assembly.Location, MemberProgram.Verb, $"{runner}", name, address];
+        string[] arguments = [typeof(MemberProgram).Assembly.Location, .. program];
         _process = Process.Start(new ProcessStartInfo("dotnet", arguments)
         {
             UseShellExecute = false,
@@ -35,6 +34,8 @@ internal sealed class MemberProcess : IDisposable
     }
 
     public string Name { get; }
+
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(90);
 
     public int Id => _process.Id;
 
@@ -61,6 +62,14 @@ internal sealed class MemberProcess : IDisposable
                     + string.Join('\n', await _log.Reader.ReadAllAsync().ToArrayAsync()),
                 failure);
         }
+    }
+
+    /// <summary>Sends SIGTERM, and returns the exit code when all output has been read.</summary>
+    public async Task<int> TerminateAsync()
+    {
+        Signals.Send(Id, Signals.Terminate);
+        await _process.WaitForExitAsync().WaitAsync(Timeout);
+        return _process.ExitCode;
     }
 
     public void Kill() => _process.Kill();

@@ -21,42 +21,42 @@ internal static class MemberProgram
             : new OurMember(runner, name, address, Print);
         using IHost host = member.Host;
         Console.WriteLine($"done {await member.StartAsync()}");
-        await await Task.WhenAny(host.WaitForShutdownAsync(), ServeAsync(member));
+        await await Task.WhenAny(host.WaitForShutdownAsync(), ServeAsync(line => ExecuteAsync(member, line)));
     }
 
-    private static void Print(string id, bool isRunning) =>
+    public static void Print(string id, bool isRunning) =>
         Console.WriteLine($"{(isRunning ? "started" : "stopped")} {id} {Stopwatch.GetTimestamp()}");
 
-    private static async Task ServeAsync(IMember member)
+    public static async Task ServeAsync(Func<string, Task<double>> execute)
     {
         // Reading the console blocks, and the pool has few threads.
         while (await Task.Factory.StartNew(
             Console.ReadLine, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
             is { } line)
         {
-            double result = 0;
-            switch (line.Split(' '))
-            {
-                case ["probe"]:
-                    await member.ProbeAsync();
-                    break;
-                case ["put", var count]:
-                    await member.PutAsync(int.Parse(count, CultureInfo.InvariantCulture));
-                    break;
-                case ["ask", var id, var callers]:
-                    result = await RateAsync(
-                        await member.ConnectAsync(id), int.Parse(callers, CultureInfo.InvariantCulture));
-                    break;
-                default:
-                    throw new InvalidOperationException($"Unknown command '{line}'.");
-            }
-
-            Console.WriteLine($"done {result}");
+            Console.WriteLine($"done {await execute(line)}");
         }
 
         // The benchmark is gone, and with it whatever an orderly stop would wait for.
         using var self = Process.GetCurrentProcess();
         self.Kill();
+    }
+
+    private static async Task<double> ExecuteAsync(IMember member, string line)
+    {
+        switch (line.Split(' '))
+        {
+            case ["probe"]:
+                await member.ProbeAsync();
+                return 0;
+            case ["put", var count]:
+                await member.PutAsync(int.Parse(count, CultureInfo.InvariantCulture));
+                return 0;
+            case ["ask", var id, var callers]:
+                return await RateAsync(await member.ConnectAsync(id), int.Parse(callers, CultureInfo.InvariantCulture));
+            default:
+                throw new InvalidOperationException($"Unknown command '{line}'.");
+        }
     }
 
     private static async Task<double> RateAsync(Func<Task> ask, int callers)

@@ -70,7 +70,7 @@ internal sealed class Service : IDisposable
 
         Task<string> AddAsync(string name, string joins)
         {
-            _members.Add(new MemberProcess(runner, name, joins, Witness));
+            _members.Add(new MemberProcess(name, [MemberProgram.Verb, $"{runner}", name, joins], Witness));
             return _members[^1].ResultAsync();
         }
     }

@@ -43,6 +43,11 @@ internal sealed class Witness
             && !start.Member.Equals(notOn, StringComparison.Ordinal) ? start.At : 0,
         $"{id} did not start");
 
+    /// <summary>Waits until any instance has started on another member than the given one.</summary>
+    public Task AnyStartedAsync(string notOn) => UntilAsync(
+        () => _starts.Values.FirstOrDefault(start => !start.Member.Equals(notOn, StringComparison.Ordinal)).At,
+        $"No job left {notOn}");
+
     /// <summary>Waits until the jobs whose ids count from 0 have started.</summary>
     /// <returns>The timestamp of the last start.</returns>
     public async Task<long> AllStartedAsync(int count)
@@ -59,6 +64,15 @@ internal sealed class Witness
     /// <returns>The timestamp at which an instance has stopped.</returns>
     public Task<long> StoppedAsync(string id, string member) =>
         UntilAsync(() => _stops.GetValueOrDefault((member, id)), $"{id} did not stop on {member}");
+
+    /// <returns>Null if the instance has reported no stop.</returns>
+    public long? StoppedAt(string id, string member)
+    {
+        lock (_gate)
+        {
+            return _stops.TryGetValue((member, id), out long at) ? at : null;
+        }
+    }
 
     private async Task<long> UntilAsync(Func<long> timestamp, string otherwise)
     {

@@ -17,19 +17,25 @@ internal sealed class AccountHost : IAsyncDisposable
     public IJobs<int> Accounts => _host.Services.GetRequiredService<IJobs<int>>();
 
     /// <param name="witness">The service through which the actors report to the benchmark.</param>
-    public static async Task<AccountHost> StartAsync<TActor>(DiskStore store, string member, object witness)
+    public static Task<AccountHost> StartAsync<TActor>(DiskStore store, string member, object witness)
+        where TActor : ActorBase =>
+        StartAsync<TActor>(store.Server?.Endpoint.ToString(), store.Folder, member, witness);
+
+    /// <param name="etcd">A connection string; null runs the embedded server in <paramref name="folder"/>.</param>
+    public static async Task<AccountHost> StartAsync<TActor>(
+        string? etcd, string? folder, string member, object witness)
         where TActor : ActorBase
     {
         HostApplicationBuilder builder = IMember.Builder();
         builder.Services.AddSingleton(witness.GetType(), witness);
-        if (store.Server is null)
+        if (etcd is null)
         {
-            builder.Services.AddEmbeddedEtcd(store.Folder);
+            builder.Services.AddEmbeddedEtcd(folder!);
         }
 
         builder.Services.AddActorOrchestrator("bench", options =>
         {
-            _ = store.Server is { } server ? options.UseEtcd($"{server.Endpoint}") : options.UseEmbeddedEtcd();
+            _ = etcd is null ? options.UseEmbeddedEtcd() : options.UseEtcd(etcd);
             options.AddJobs<TActor, int, long>("accounts").AddMessage<Deposit>().MemberId = member;
         });
         IHost host = builder.Build();

@@ -17,6 +17,7 @@ internal static class DurableBenchmarks
             new("wolverine", "Wolverine on PostgreSQL", _ => speed.PeerAsync(SpeedRows.Wolverine)),
             .. OnBothStores("bare", "group-committed transactions; peer: Wolverine", speed.BareAsync),
             .. OnBothStores("commands", "64 callers and 100 account actors; peer: Wolverine", speed.JobsAsync),
+            new("commands-recommended", "three members, TLS, a login; peer: root", _ => SpeedRows.RecommendedAsync()),
             .. OnBothStores("backlog", "100,000 commands wait; peer: 10,000", WaitingRows.BacklogAsync),
             .. OnBothStores("reminders", "100,000 reminders wait; peer: 10,000", WaitingRows.RemindersAsync),
             .. OnBothStores("saves", "100 actors save without commands; peer: release 0.3.0", SavesRow.RunAsync),

@@ -72,6 +72,15 @@ internal sealed class SpeedRows
         }
     }
 
+    public static async IAsyncEnumerable<Figure> RecommendedAsync()
+    {
+        Console.WriteLine($"  on {await EtcdBinary.Current.VersionAsync()}");
+        CommandSpeed root = await MeasureRecommendedAsync(EtcdDeployment.Root);
+        CommandSpeed login = await MeasureRecommendedAsync(EtcdDeployment.PrefixUser);
+        yield return Rate(login, root);
+        yield return Lone(login, root);
+    }
+
     private static Figure Rate(CommandSpeed speed, CommandSpeed? peer) =>
         new($"commands of {CommandLoad.Callers} callers", speed.Rate, "1/s") { Peer = peer?.Rate };
 
@@ -83,6 +92,20 @@ internal sealed class SpeedRows
         using DiskStore store = await DiskStore.ForOneHostAsync(kind);
         using var applied = new SemaphoreSlim(0);
         await using AccountHost host = await AccountHost.StartAsync<AccountActor>(store, "bank", applied);
+        return await MeasureJobsAsync(host, applied);
+    }
+
+    private static async Task<CommandSpeed> MeasureRecommendedAsync(string user)
+    {
+        await using EtcdDeployment etcd = await EtcdDeployment.StartRecommendedAsync("/bench/", user);
+        using var applied = new SemaphoreSlim(0);
+        await using AccountHost host =
+            await AccountHost.StartAsync<AccountActor>(etcd.ConnectionString, folder: null, "bank", applied);
+        return await MeasureJobsAsync(host, applied);
+    }
+
+    private static async Task<CommandSpeed> MeasureJobsAsync(AccountHost host, SemaphoreSlim applied)
+    {
         await host.PutAccountsAsync();
         IJobs<int> accounts = host.Accounts;
         var load = new CommandLoad(

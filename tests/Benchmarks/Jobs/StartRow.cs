@@ -6,7 +6,7 @@ using Benchmarks.Etcd;
 namespace Benchmarks.Jobs;
 
 /// <summary>Whether ten times the jobs cost about ten times as much, and nothing once they run.</summary>
-internal static class ScaleRow
+internal static class StartRow
 {
     private const int Members = 10;
     private const int Few = 1_000;
