@@ -37,7 +37,7 @@ public sealed class EtcdDeployment : IAsyncDisposable
             Election = TimeSpan.FromSeconds(1), // etcd's default.
             Tls = true,
             PeerTls = true,
-            Flags = ["--peer-auto-tls"],
+            Flags = ["--peer-auto-tls", "--bcrypt-cost=4"], // Hashing passwords would starve short sessions.
         });
         try
         {

@@ -9,8 +9,8 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 /// <summary>The program that <see cref="JobFaultTests"/> starts: it runs jobs and a leader's actor, and sends numbered
 /// messages to all of them.</summary>
 internal sealed class WitnessedService(
-    Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader, IHostApplicationLifetime lifetime)
-    : BackgroundService
+    Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader, IHostApplicationLifetime lifetime,
+    Pace pace) : BackgroundService
 {
     public const string Leader = "leader";
 
@@ -31,6 +31,7 @@ internal sealed class WitnessedService(
             _ => witness.Write(Act.Heartbeat), null, TimeSpan.Zero, History.HeartbeatInterval);
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddSimpleConsole(console => (console.SingleLine, console.TimestampFormat) = (true, "mm:ss.f "));
+        builder.Services.AddSingleton(Pace.Of(etcd));
 
         // Added first and so stopped last: messages are also sent during the drain.
         addServices?.Invoke(builder.Services);
@@ -50,7 +51,7 @@ internal sealed class WitnessedService(
         // The proxy is there before the jobs can be used.
         await RealTime.UntilAsync(() => lifetime.ApplicationStarted.IsCancellationRequested);
         IActorRef proxy = await leader.GetAsync(stoppingToken);
-        using var timer = new PeriodicTimer(SendInterval, RealTime.Clock);
+        using PeriodicTimer timer = pace.Every(SendInterval);
         List<Task> sends = [];
         for (long number = 1; await timer.WaitForNextTickAsync(stoppingToken); number++)
         {

@@ -9,7 +9,8 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Durable;
 /// <remarks>Callers note each transfer in a journal before they send it. Every process repeats the transfers that have
 /// no answer there, so those of a killed caller are repeated too.</remarks>
 internal sealed class BankService(
-    string folder, string process, IJobs<int> accounts, IHostApplicationLifetime lifetime) : BackgroundService
+    string folder, string process, IJobs<int> accounts, IHostApplicationLifetime lifetime, Pace pace)
+    : BackgroundService
 {
     public const string Kind = "accounts";
     public const string Ledger = "ledger";
@@ -52,7 +53,7 @@ internal sealed class BankService(
         await RealTime.UntilAsync(() => lifetime.ApplicationStarted.IsCancellationRequested);
         var journal = new TransferJournal(folder);
         using var witness = new Witness(journal.Folder, process);
-        using var timer = new PeriodicTimer(TickInterval, RealTime.Clock);
+        using PeriodicTimer timer = pace.Every(TickInterval);
         long first = NumbersPerProcess * int.Parse(process.AsSpan(1), CultureInfo.InvariantCulture);
         long next = first;
         for (int tick = 1; !journal.IsClosing && await timer.WaitForNextTickAsync(stoppingToken); tick++)
