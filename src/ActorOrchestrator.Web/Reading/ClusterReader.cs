@@ -10,7 +10,11 @@ internal sealed class ClusterReader(
 {
     private readonly MemberReader _members = new(subject, client, time);
     private readonly MemberReader? _companions = subject.Companion is { } other ? new(other, client, time) : null;
-    private readonly StoreStatusClient _store = new(subject.Etcd, subject.Root, time);
+    private readonly StoreStatusClient _store = new(subject.Etcd, subject.Root, time)
+    {
+        ReservedPath = subject.ReservedPath,
+    };
+
     private readonly ImmutableArray<(IWebModule Module, ModuleReader Read)> _modules =
         [.. subject.ShownModules.Select(module => (module, module.CreateReader(subject, time)))];
 
@@ -83,7 +87,7 @@ internal sealed class ClusterReader(
     private async Task<StoreInfo> StoreAsync(StoreInfo before, CancellationToken stop)
     {
         StoreInfo store = await _store.ReadAsync(before, stop);
-        if (store is not { FullAt: null, Usage.IsNearlyFull: true })
+        if (store.Usage is null || store.Endpoints.All(endpoint => endpoint.Status?.Leader is null))
         {
             return store;
         }
@@ -92,9 +96,11 @@ internal sealed class ClusterReader(
         {
             StoredAlertList stored = await new StoredAlertsClient(subject.Etcd, subject.Root, subject.ReservedPath)
                 .ReadAsync(stop);
+            Alert? nearlyFull = stored.Alerts.FirstOrDefault(alert => alert.Code is StoreAlerts.NearlyFullCode);
             return store with
             {
-                FullAt = stored.Alerts.FirstOrDefault(alert => alert.Code is StoreAlerts.NearlyFullCode)?.Deadline,
+                FullAt = store.Usage.IsNearlyFull ? store.FullAt ?? nearlyFull?.Deadline : null,
+                IsUncompacted = stored.Alerts.Any(alert => alert.Code is StoreAlerts.UncompactedCode),
             };
         }
         catch (EtcdException)

@@ -14,10 +14,11 @@ internal interface ICommitStore
 
 internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
 {
-    private static readonly CallOptions Idempotent = new() { Repeat = RepeatRule.Idempotent };
     private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
 
-    public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Idempotent);
+    public CallOptions Call { get; init; } = new() { Repeat = RepeatRule.Idempotent };
+
+    public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Call);
 
     public ValueTask<StatusResponse> StatusAsync() => etcd.Maintenance.StatusAsync(Once);
 }

@@ -19,7 +19,13 @@ internal sealed class AlertMonitor(
     private const int PausePerRead = 4;
 
     private readonly StoredAlertsClient _stored = new(setting.Etcd, setting.Root, setting.Options.ReservedPath);
-    private readonly StoreStatusClient _store = new(setting.Etcd, setting.Root, setting.Time);
+    private readonly StoreStatusClient _store = new(setting.Etcd, setting.Root, setting.Time)
+    {
+        ReservedPath = setting.Options.ReservedPath,
+        AssumedQuotaBytes = setting.Options.AssumedQuotaBytes,
+    };
+
+    private readonly HistoryClient _history = new(setting.Etcd, setting.Root, setting.Time);
     private readonly AlertBook _book = new();
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
     private StoreInfo _storeInfo = new([], []);
@@ -82,6 +88,10 @@ internal sealed class AlertMonitor(
         }
 
         _storeInfo = await _store.ReadAsync(_storeInfo, stop).ConfigureAwait(false);
+        // Followers observe it too, so that the alert survives a change of the leader.
+        bool isUncompacted = setting.Options.CompactionInterval is null
+            && await _history.IsUncompactedAsync(_storeInfo, stop).ConfigureAwait(false);
+        _storeInfo = _storeInfo with { IsUncompacted = isUncompacted };
         StoredAlertList? stored = null;
         List<Alert> found = [];
         try

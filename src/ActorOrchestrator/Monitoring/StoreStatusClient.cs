@@ -4,6 +4,8 @@ using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Channels.H2;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Monitoring;
@@ -19,6 +21,12 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimePr
 
     private readonly StoreGrowth _growth = new();
     private readonly ConcurrentDictionary<EtcdEndpoint, Probed> _probed = [];
+
+    /// <summary>Where the leader stores its quota.</summary>
+    public required string ReservedPath { get; init; }
+
+    /// <inheritdoc cref="OrchestratorOptions.AssumedQuotaBytes"/>
+    public long AssumedQuotaBytes { get; init; } = StoreUsage.DefaultQuota;
 
     /// <summary>Works without a quorum, as far as an endpoint answers. Calls must not overlap.</summary>
     public async Task<StoreInfo> ReadAsync(StoreInfo before, CancellationToken stop)
@@ -82,7 +90,7 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimePr
                     (long)status.RaftTerm, (long)status.RaftIndex, (long)status.RaftAppliedIndex, status.DbSize,
                     status.DbSizeInUse, time.GetElapsedTime(began), [.. status.Errors])
                 {
-                    Usage = StoreUsage.Of(status),
+                    Usage = await UsageOfAsync(status, endpoint).ConfigureAwait(false),
                 },
             };
 
@@ -99,6 +107,21 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimePr
         }
 
         return asked with { Certificates = await certificates.ConfigureAwait(false) };
+    }
+
+    private async Task<StoreUsage> UsageOfAsync(StatusResponse status, EtcdEndpoint endpoint)
+    {
+        string key = new JobKeys(new ReservedKeys(root, ReservedPath).Root).Inbox.Quota;
+        var quota = new StoreQuota(new EtcdCommitStore(etcd) { Call = At(endpoint) }, key, AssumedQuotaBytes);
+        try
+        {
+            return await quota.UsageOfAsync(status).ConfigureAwait(false);
+        }
+        catch (EtcdException)
+        {
+            // The status must still show, for example the alarm of a corrupt store, which refuses reads.
+            return StoreUsage.Of(status, AssumedQuotaBytes);
+        }
     }
 
     // A probe that fails keeps what was seen before: an expired certificate is a reason for it to fail.

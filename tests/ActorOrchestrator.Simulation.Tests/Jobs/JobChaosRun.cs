@@ -62,7 +62,7 @@ internal sealed class JobChaosRun
 
     private void Add()
     {
-        var options = new OrchestratorOptions();
+        var options = new OrchestratorOptions { ClaimsPerLease = _etcd.Options.Seed % 2 == 0 ? 1 : null };
         options.AddJobs<CounterLoop.Actor, long, long>("count").AddLeaderActor<CounterLoop.Actor>("leader")
             .AddMessage(codec: Codec.Int64);
         _etcd.Time.Inside(() =>

@@ -148,7 +148,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         await RealTime.UntilAsync(async () => await MemberHealthAsync(first) is "Healthy ");
         Assert.StartsWith("Unhealthy AO-SRV-7214", await MemberHealthAsync(third), StringComparison.Ordinal);
         await using var etcd = EtcdClient.Connect(connection);
-        var status = new StoreStatusClient(etcd, KeyPrefix.Of("/shop/"), RealTime.Clock);
+        var status = new StoreStatusClient(etcd, KeyPrefix.Of("/shop/"), RealTime.Clock) { ReservedPath = "r" };
         await RealTime.Eventually(async () =>
         {
             StoreInfo store = await status.ReadAsync(new StoreInfo([], []), CancellationToken.None);

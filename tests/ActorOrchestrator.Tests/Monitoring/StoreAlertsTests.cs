@@ -108,7 +108,7 @@ public sealed class StoreAlertsTests
             StoreInfo store = new([], []);
             await RealTime.UntilAsync(async () =>
             {
-                var client = new StoreStatusClient(etcd, KeyPrefix.Of("/a/"), RealTime.Clock);
+                var client = new StoreStatusClient(etcd, KeyPrefix.Of("/a/"), RealTime.Clock) { ReservedPath = "r" };
                 store = await client.ReadAsync(store, CancellationToken.None);
                 return !AlertsOf(store, days: 0).IsEmpty;
             });

@@ -55,8 +55,8 @@ internal sealed class JobTxns(JobKeys keys)
         return save;
     }
 
-    public RequestOp PutClaim(string path, Claim claim, long lease) =>
-        TxnParts.Put(keys.Claims.At(path).Key, keys.Claims.Form.Codec.Encode(claim), lease);
+    public RequestOp PutClaim(string path, Claim claim, long lease, bool keepsLease = false) =>
+        TxnParts.Put(keys.Claims.At(path).Key, keys.Claims.Form.Codec.Encode(claim), lease, keepsLease);
 
     public RequestOp PutReport(string path, JobReport report) =>
         TxnParts.Put(keys.Reports.At(path).Key, keys.Reports.Form.Codec.Encode(report), lease: 0);

@@ -22,6 +22,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     private readonly Action<HeldJob> _onChanged;
     private StoredJob? _stored;
     private Claim? _claim;
+    private ClaimLeases.Lease? _lease;
     private ClaimHealth? _health;
     private JobInbox? _inbox;
     private long _answeredAt;
@@ -89,7 +90,9 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     // A save must not overtake an earlier one that waits with its changes.
     private bool HasPlainSave => Saves is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
 
-    private Claim? WantedClaim => _health?.Annotate(_claim!);
+    private Claim? WantedClaim => _health?.Annotate(MustMoveClaim ? _claim! with { Session = null } : _claim!);
+
+    private bool MustMoveClaim => _claim?.Session is not null && !_host.ClaimLeases.MaySpread;
 
     private bool IsWanted =>
         _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null);
@@ -216,6 +219,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
                 return Advance();
             case JobStep.Forget:
                 State = OwnershipState.Removed;
+                _lease?.Claims -= 1;
                 _host.Contended.Remove(this);
                 Failures.Recover();
                 _host.Forget(Address);
@@ -313,8 +317,12 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         _isStale = false;
         _mayBeFree = false;
         _host.Contended.Add(this);
-        var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "");
-        return (Txns.Claim(Address, claim, _host.Lease), OnRead);
+        _lease = _host.ClaimLeases.Choose(_lease);
+        var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "")
+        {
+            Session = _lease.Id == _host.Lease ? null : _host.Lease,
+        };
+        return (Txns.Claim(Address, claim, _lease.Id), OnRead);
     }
 
     private void OnRead(TxnResponse? response, long revision)
@@ -331,7 +339,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
 
         StoredJob? before = _stored;
         _stored = StoredJob.OfClaim(_host.Keys, Address, response.Responses);
-        long token = _stored.ClaimKey is { } own && own.LeaseId == _host.Lease ? own.CreateRevision : 0;
+        long token = _stored.OwnerSession == _host.Lease ? _stored.ClaimKey!.CreateRevision : 0;
         bool hasHeardOfEntries = _inbox is not null;
         if (token != Token)
         {
@@ -469,7 +477,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         request.Success.AddRange(_reporter.TakeHistoryWrites());
         if (WantedClaim is { } claim && claim != _claim)
         {
-            request.Success.Add(Txns.PutClaim(Address, _claim = claim, _host.Lease));
+            request.Success.Add(Txns.PutClaim(Address, claim, _host.Lease, keepsLease: !MustMoveClaim));
+            _claim = claim;
         }
 
         TxnBatch.Answered? onRead = null;

@@ -157,8 +157,7 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     {
         foreach (KeyChange change in mirrored.Changes)
         {
-            if (change.After is { } claim && claim.LeaseId != host.Lease
-                && host.Keys.Claims.TryParse(change.Key, out string? path))
+            if (change.After is { Version: 1 } && host.Keys.Claims.TryParse(change.Key, out string? path))
             {
                 _window.Remove(path);
             }

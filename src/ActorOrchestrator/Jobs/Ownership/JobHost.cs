@@ -18,6 +18,7 @@ internal sealed class JobHost : LoopContext
         Txns = new JobTxns(Keys);
         Activations = new ActivationTable(this);
         Contended = new ContendedClaims(this);
+        ClaimLeases = new ClaimLeases(this);
         Alarms = new InboxAlarms(this);
         Inboxes = new InboxContext(this, new EtcdCommitStore(setting.Etcd), new JobInboxLayout(Keys), Alarms);
     }
@@ -31,6 +32,8 @@ internal sealed class JobHost : LoopContext
     public ContendedClaims Contended { get; }
 
     public WriteQueue Writers { get; } = new();
+
+    public ClaimLeases ClaimLeases { get; }
 
     public InboxAlarms Alarms { get; }
 

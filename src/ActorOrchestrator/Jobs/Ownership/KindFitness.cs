@@ -85,7 +85,7 @@ internal sealed class KindFitness(JobHost host, string kind, Func<TimeSpan, bool
     private void Judge(StoredJob witness)
     {
         JobStatus status = witness.StatusOf(wait: null);
-        bool isElsewhere = witness.ClaimKey is { } claim && claim.LeaseId != host.Lease;
+        bool isElsewhere = witness.OwnerSession is { } owner && owner != host.Lease;
         bool isTrialDue = host.Setting.Now >= _trialAt;
         if (isElsewhere && status.State is JobState.Running)
         {

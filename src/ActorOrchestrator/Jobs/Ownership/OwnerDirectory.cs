@@ -66,7 +66,7 @@ internal sealed class OwnerDirectory(JobHost host) : IOwnerDirectory
         { SpecKey: null } when isBeingStored => new OwnerLookup.Unavailable("it is not stored yet"),
         { SpecKey: null } => new OwnerLookup.Refused("AO-JOB-0301", WhyOff(spec: null)),
         { Spec.ShouldRun: false } => new OwnerLookup.Refused("AO-JOB-0321", WhyOff(job.Spec)),
-        { ClaimKey: { } claim } => new OwnerLookup.Found(claim.LeaseId),
+        { OwnerSession: { } owner } => new OwnerLookup.Found(owner),
         _ => new OwnerLookup.Unavailable("it is not running"),
     };
 

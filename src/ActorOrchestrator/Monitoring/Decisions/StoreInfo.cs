@@ -10,7 +10,7 @@ internal sealed record StoreInfo(ImmutableArray<StoreMember> Members, ImmutableA
     [Description("When it will be full at its present growth; null if it does not grow, or that is not known.")]
     public DateTimeOffset? FullAt { get; init; }
 
-    /// <summary>Whether the leader has seen it grow without being compacted.</summary>
+    /// <summary>Whether it was seen to grow without being compacted.</summary>
     internal bool IsUncompacted { get; init; }
 
     /// <summary>Of the member that is closest to its quota; null if none has answered.</summary>
