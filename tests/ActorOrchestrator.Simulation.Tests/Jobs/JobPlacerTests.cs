@@ -58,6 +58,23 @@ public sealed class JobPlacerTests
     }
 
     [Fact]
+    public void A_job_that_its_draining_member_has_released_is_placed_before_those_that_still_run()
+    {
+        DateTimeOffset now = DateTimeOffset.UnixEpoch;
+        var placer = new KindPlacer(Keys, new Placement());
+        placer.Change("work/running").Claim = new Claim("draining", now, "");
+        foreach (string path in (string[])["work/running", "work/released"])
+        {
+            placer.Change(path).Want(new JobSpec(), revision: 1);
+            placer.Change(path).Places.Add(("draining", new Assignment(1, "", 0, now)));
+        }
+
+        List<PatchGroup> writes = placer.Plan([new("a", 2, [], 1)], mayBalance: false, now).Writes;
+
+        Assert.EndsWith("released", writes[0].Name, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_write_that_was_refused_is_planned_again()
     {
         var placer = new KindPlacer(Keys, new Placement());

@@ -42,13 +42,13 @@ internal sealed class JobGroups
         }
     }
 
-    /// <summary>Removes the jobs of each group until one is not taken. Those that are hardest to place come first.
-    /// </summary>
+    /// <summary>Removes the jobs of each group until one is not taken. Those that run nowhere come first, and then
+    /// those that are hardest to place.</summary>
     public void TakeWhile(Func<Placeable, bool> tryTake)
     {
         Group[] groups =
         [
-            .. _groups.Values.OrderByDescending(
+            .. _groups.Values.OrderBy(group => group.Traits.IsClaimed).ThenByDescending(
                 group => (group.Traits.Needs.Items.Length, group.Traits.Hops, group.Traits.Weight)),
         ];
         foreach (Group group in groups)
@@ -64,11 +64,11 @@ internal sealed class JobGroups
 
     private readonly record struct Traits(
         int Weight, Sequence<string> Needs, string? Pin, string? Member, string? WhyWaiting, int Hops, bool IsFailing,
-        bool IsImmovable, Sequence<long> FailedOn)
+        bool IsImmovable, bool IsClaimed, Sequence<long> FailedOn)
     {
         public static Traits Of(Placeable job) => new(
             job.Weight, new(job.Needs), job.Pin, job.Member, job.WhyWaiting, job.Hops, job.IsFailing, job.IsImmovable,
-            new(job.FailedOn));
+            job.IsClaimed, new(job.FailedOn));
     }
 
     /// <summary>An array that is compared by its items.</summary>

@@ -41,6 +41,7 @@ internal sealed class PlacedJob(string path) : Placeable(path)
         HistoryExpiresAt = Hops > 0 || FailedOn.Length > 0 ? recent!.At + HopMemory : null;
         WhyWaiting = Member is null ? place?.Why : null;
         IsFailing = isInPlace && Claim is { IsFailing: true } && Spec is { ShouldRun: true };
+        IsClaimed = Claim is not null;
         IsImmovable = Claim is { IsImmovable: true };
         IsMoving = NeedsMember && Member is not null && !isInPlace;
     }

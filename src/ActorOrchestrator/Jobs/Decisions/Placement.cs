@@ -338,6 +338,9 @@ internal class Placeable(string path)
     /// <summary>Where it is assigned; null for nowhere.</summary>
     public string? Member { get; set; }
 
+    /// <summary>Whether a member holds it, so that it can work while it waits for a new assignment.</summary>
+    public bool IsClaimed { get; set; }
+
     /// <summary>The stored reason why it has no member; null if there is none.</summary>
     public string? WhyWaiting { get; set; }
 
