@@ -30,7 +30,7 @@ internal sealed class AlertMonitor(
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
     private StoreInfo _storeInfo = new([], []);
     private PolledWorkload[]? _workloads;
-    private JobsWorkload? _jobs;
+    private FenceToken? _term;
     private TimeSpan _readTime;
     private volatile Alert[] _alerts = [];
 
@@ -118,8 +118,12 @@ internal sealed class AlertMonitor(
 
     private void EndTerm()
     {
-        _jobs?.Dispose();
-        (_jobs, _workloads, _readTime) = (null, null, TimeSpan.Zero);
+        foreach (PolledWorkload workload in _workloads ?? [])
+        {
+            workload.Dispose();
+        }
+
+        (_term, _workloads, _readTime) = (null, null, TimeSpan.Zero);
     }
 
     private void Follow(List<Alert> found, StoredAlertList? stored, OrchestratorStatus status)
@@ -150,21 +154,23 @@ internal sealed class AlertMonitor(
             _book.Take([]); // Most of what this process has raised as a follower was never logged.
         }
 
-        if (_workloads is null || _jobs?.Term != term)
+        if (_workloads is null || _term != term)
         {
             EndTerm();
+            _term = term;
             IEnumerable<IWorkload> others = setting.Options.Monitor.Workloads
                 .Select(create => create(setting.Etcd, setting.Time, setting.Services));
-            _jobs = new JobsWorkload(
+            var jobs = new JobsWorkload(
                 setting.Etcd, new JobKeys(setting.Reserved.Root), InboxLimits.Of(setting.Options), term, setting.Time);
-            _workloads = [.. others.Append(_jobs).Select(workload => new PolledWorkload(workload, _telemetry))];
+            _workloads = [.. others.Append(jobs).Select(workload => new PolledWorkload(workload, _telemetry))];
         }
 
         if (stored is not null)
         {
-            TimeSpan began = setting.Now;
-            await Task.WhenAll(_workloads.Select(one => one.PollAsync(stored.Revision, stop))).ConfigureAwait(false);
-            _readTime = setting.Now - began;
+            // The jobs are last, and do not count: only their first read is slow, and readers rely on their summary.
+            await Task.WhenAll(
+                PollTimedAsync(_workloads[..^1], stored.Revision, stop),
+                _workloads[^1].PollAsync(stored.Revision, stop)).ConfigureAwait(false);
         }
 
         DateTimeOffset now = setting.Time.GetUtcNow();
@@ -179,8 +185,15 @@ internal sealed class AlertMonitor(
         }
     }
 
+    private async Task PollTimedAsync(PolledWorkload[] workloads, long revision, CancellationToken stop)
+    {
+        TimeSpan began = setting.Now;
+        await Task.WhenAll(workloads.Select(workload => workload.PollAsync(revision, stop))).ConfigureAwait(false);
+        _readTime = setting.Now - began;
+    }
+
     /// <summary>A workload that cannot be read keeps its last alerts, and does not hide those of the others.</summary>
-    private sealed class PolledWorkload(IWorkload workload, AlertTelemetry telemetry)
+    private sealed class PolledWorkload(IWorkload workload, AlertTelemetry telemetry) : IDisposable
     {
         private WorkloadReport _last = WorkloadReport.Empty;
         private Alert? _failure;
@@ -198,6 +211,8 @@ internal sealed class AlertMonitor(
                 _failure = AlertOf(failure);
             }
         }
+
+        public void Dispose() => (workload as IDisposable)?.Dispose();
 
         private Alert? AlertOf(Exception failure)
         {

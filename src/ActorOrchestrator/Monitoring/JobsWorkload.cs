@@ -11,8 +11,6 @@ internal sealed class JobsWorkload(
     private readonly JobIndexClient _index = new(etcd, keys, time);
     private readonly JobSummaryClient _stored = new(etcd, keys.Summary);
 
-    public FenceToken Term => term;
-
     public async Task<WorkloadReport> ReadAsync(long revision, CancellationToken stop)
     {
         bool isPublished = false;
