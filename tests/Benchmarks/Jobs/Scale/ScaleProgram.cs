@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using ActorOrchestrator;
+using ActorOrchestrator.TestSupport;
 using ActorOrchestrator.Web;
 using Akka.Actor;
 using Benchmarks.Core;
@@ -49,11 +50,27 @@ internal sealed class ScaleProgram(
         app.MapActorOrchestratorWeb("/ao");
         await app.StartAsync();
         ScaleProgram program = app.Services.GetRequiredService<ScaleProgram>();
+        await RealTime.UntilAsync(program.ReachesEtcdAsync);
         Console.WriteLine($"done {app.Urls.Single()}");
         await await Task.WhenAny(app.WaitForShutdownAsync(), MemberProgram.ServeAsync(program.ExecuteAsync));
     }
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+
+    // On a busy machine, the first TLS handshake of a process can outlast the deadline of a call.
+    private async Task<bool> ReachesEtcdAsync()
+    {
+        try
+        {
+            await jobs.GetStatusAsync("0");
+            return true;
+        }
+        catch (JobException failure)
+        {
+            Console.WriteLine(failure.Message);
+            return false;
+        }
+    }
 
     private async Task<double> ExecuteAsync(string line)
     {
