@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 /// Method: three processes suffer a seeded plan of faults, and tell a witness outside etcd what they do. The seed
 /// repeats the plan, but not the timing, so a run that fails keeps the witness's files.
 /// </summary>
+[Collection(nameof(Fleet))] // Two fleets at once would starve each other's sessions.
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class JobFaultTests(ITestOutputHelper output)
 {

@@ -11,6 +11,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Durable;
 /// Method: three processes of <see cref="BankService"/> suffer faults as in <see cref="JobFaultTests"/>, while 100
 /// accounts pay each other. <see cref="BankAudit"/> then checks each transfer and each second.
 /// </summary>
+[Collection(nameof(Fleet))] // Two fleets at once would starve each other's sessions.
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class DurableFaultTests(ITestOutputHelper output)
 {
