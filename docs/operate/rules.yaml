@@ -55,7 +55,7 @@ groups:
         annotations:
           summary: "Job {{ $labels.subject }} has failed, is stuck, or has been retrying for an hour. Run `ao job list`."
       - alert: AoJobNotRunning
-        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning", code!~"AO-JOB-0333|AO-JOB-034[0345]"})
+        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning", code!~"AO-JOB-033[3567]|AO-JOB-034[0345]"})
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -75,11 +75,23 @@ groups:
       - alert: AoCommandsWait
         expr: >-
           max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0333"})
-          unless on (job, subject) actororchestrator_alerts{area="job", code!~"AO-JOB-033[123]|AO-JOB-034[045]"}
+          unless on (job, subject) actororchestrator_alerts{area="job", code!~"AO-JOB-033[123567]|AO-JOB-034[045]"}
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "Commands or reminders of job {{ $labels.subject }} have waited for five minutes. Run `ao inbox list`."
+      - alert: AoInboxNearlyFull
+        expr: max by (job, subject, code) (actororchestrator_alerts{code=~"AO-JOB-033[567]"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subject }} has used four fifths of a limit for commands. Run `ao status`."
+      - alert: AoStoreNotCompacted
+        expr: max by (job) (actororchestrator_alerts{code="AO-TRE-2713"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "etcd grows without being compacted. Start it with --auto-compaction-retention=5m."
       - alert: AoCommandsUndelivered
         expr: max by (job, subject, code) (actororchestrator_alerts{code=~"AO-JOB-034[45]"})
         for: 1m

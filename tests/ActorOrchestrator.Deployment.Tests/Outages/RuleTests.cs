@@ -24,6 +24,8 @@ public sealed class RuleTests : IDisposable
     [
         (Alert("error", "job", "AO-JOB-0331"), "AoDeliveriesFail"),
         (Alert("warning", "job", "AO-JOB-0344"), "AoCommandsUndelivered"),
+        (Alert("warning", "job", "AO-JOB-0336"), "AoInboxNearlyFull"),
+        (Alert("warning", "store", "AO-TRE-2713"), "AoStoreNotCompacted"),
         (Alert("error", "job", "AO-JOB-0332"), "AoDeadLetters"),
         (Alert("warning", "job", "AO-JOB-0333"), "AoCommandsWait"),
         (Alert("warning", "job", "AO-JOB-0333") + Alert("warning", "job", "AO-JOB-0311"), "AoJobNotRunning"),

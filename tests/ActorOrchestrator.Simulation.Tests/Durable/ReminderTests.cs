@@ -38,10 +38,10 @@ public sealed class ReminderTests
         await using Mailroom room = await Mailroom.StartAsync();
         await room.Jobs.ScheduleAsync("a", "x", new Note("x"), room.Now.AddHours(1));
         await room.Jobs.ScheduleAsync("b", "never", new Note("never"), DateTimeOffset.MaxValue);
-        await room.WaitAsync(130);
+        await room.WaitAsync(50);
         (long revision, int transactions) = (room.Cluster.Etcd.Revision, Transactions());
 
-        await room.WaitAsync(3_400);
+        await room.WaitAsync(3_480);
 
         Assert.Equal((revision, transactions), (room.Cluster.Etcd.Revision, Transactions()));
         await room.WaitAsync(100);

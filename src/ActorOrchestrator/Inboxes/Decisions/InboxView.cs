@@ -87,6 +87,8 @@ internal sealed class InboxView(InboxKeys keys, string path)
         }
 
         _lookAt = DateTimeOffset.MinValue;
+        // An inbox that has never filled a segment is small, so one read serves all its reminders.
+        _looksBeyondHorizon = TailOf(cursors)!.Version == FirstSegment;
     }
 
     /// <summary>The watch has shown a new entry.</summary>
