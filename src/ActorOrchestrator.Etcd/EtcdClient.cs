@@ -22,8 +22,11 @@ public sealed class EtcdClient : IEtcdClient
     /// <param name="options">Read now; changing them later has no effect.</param>
     /// <exception cref="EtcdOptionsException">The options are invalid; the message lists all errors.</exception>
     public EtcdClient(EtcdClientOptions options)
-        : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!) =>
+        : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!)
+    {
         Certificates = new CertificateProbe(H2TransportOptions.From(options));
+        Sizes = new SizeProbe(H2TransportOptions.From(options));
+    }
 
     /// <summary>Creates a client that uses the given transport.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
@@ -55,6 +58,9 @@ public sealed class EtcdClient : IEtcdClient
 
     /// <summary>Null if the application has supplied the transport.</summary>
     internal CertificateProbe? Certificates { get; }
+
+    /// <inheritdoc cref="Certificates"/>
+    internal SizeProbe? Sizes { get; }
 
     /// <inheritdoc cref="EtcdTlsOptions.KeyFile"/>
     internal string? KeyFile { get; }

@@ -63,6 +63,9 @@ public sealed class EtcdClientOptions
     /// <value>The default is null: a different seed in each process.</value>
     public int? Seed { get; set; }
 
+    /// <summary>False for a test that expects each call, so that the client adds none of its own.</summary>
+    internal bool DetectsElections { get; init; } = true;
+
     /// <summary>Receives the client's warnings.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
 }

@@ -43,7 +43,7 @@ public sealed class HandEtcd : IEtcdTransport
     /// <param name="configure">Changes its options. Endpoint, clock and seed are already set.</param>
     public IEtcdClient CreateClient(Action<EtcdClientOptions>? configure = null)
     {
-        var options = new EtcdClientOptions { Time = Time, Seed = 1 };
+        var options = new EtcdClientOptions { Time = Time, Seed = 1, DetectsElections = false };
         options.Endpoints.Add(new EtcdEndpoint("hand", 2379, Tls: false));
         configure?.Invoke(options);
         return new EtcdClient(options, this);

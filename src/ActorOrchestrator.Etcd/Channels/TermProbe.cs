@@ -9,6 +9,7 @@ namespace ActorOrchestrator.Etcd.Channels;
 internal sealed class TermProbe(Calls calls)
 {
     private readonly ConcurrentDictionary<EtcdEndpoint, bool> _asked = [];
+    private readonly ConcurrentDictionary<EtcdEndpoint, ulong> _terms = [];
 
     /// <summary>How often a call without an answer looks at the term.</summary>
     public static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(400);
@@ -25,14 +26,33 @@ internal sealed class TermProbe(Calls calls)
         }
     }
 
+    /// <summary>Whether another endpoint has told a later term. A frozen leader never learns of its successor.
+    /// </summary>
+    public bool IsBehind(EtcdEndpoint endpoint)
+    {
+        ulong own = _terms.GetValueOrDefault(endpoint);
+        // A term above the store's is from before a restore.
+        return _terms.Values.Any(term => term > own && term <= calls.Store.Term);
+    }
+
+    public void AvoidThoseBehind(string why)
+    {
+        foreach (EtcdEndpoint endpoint in ((IEtcdCalls)calls).Endpoints.Where(IsBehind))
+        {
+            calls.EndpointFailed(endpoint, why);
+        }
+    }
+
     // Unlike the status, the list of members is told to every login.
     private async Task AskAsync(EtcdEndpoint endpoint)
     {
         try
         {
             var options = new CallOptions { Endpoint = endpoint, Repeat = RepeatRule.Never, IsProbe = true };
-            await calls.UnaryAsync(EtcdMethods.MemberList, new MemberListRequest(), options, CancellationToken.None)
+            MemberListResponse answer = await calls
+                .UnaryAsync(EtcdMethods.MemberList, new MemberListRequest(), options, CancellationToken.None)
                 .ConfigureAwait(false);
+            _terms[endpoint] = answer.Header?.RaftTerm ?? 0;
         }
         catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)
         {

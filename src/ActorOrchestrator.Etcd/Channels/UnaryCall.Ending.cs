@@ -29,7 +29,9 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
             }
 
             isSent = _call is not null;
-            isOutdated = isSent && _calls.Store.Term > _termAtSend;
+            isOutdated = isSent
+                && (_calls.Store.Term > _termAtSend || (_hasProbed && _calls.Terms.IsBehind(_endpoint!)));
+            _hasProbed = isSent;
             if (!isOutdated)
             {
                 _checksTerm = left > TermProbe.Interval;
@@ -59,7 +61,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         var end = new CallEnd(
             GrpcStatusCode.Unavailable, "no answer, and etcd has elected a new leader", sent, CallFailure.Lost);
         EtcdException failure = OfAllTries(CallFailures.Of(Facts(), end));
-        _calls.EndpointFailed(_endpoint!, failure.Text);
+        _calls.Terms.AvoidThoseBehind(failure.Text);
         Finish(failure.Class.ToString(), reusable: false);
         _isInDoubt = failure.Class is ErrorClass.Ambiguous;
         if (RetryPlan.RepeatsAtElection(_method, _options) || (!_isInDoubt && _options.Repeat is not RepeatRule.Never))

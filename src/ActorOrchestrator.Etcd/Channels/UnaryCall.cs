@@ -36,6 +36,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
     private long _revisionAtStart;
     private ulong _termAtSend;
     private bool _checksTerm;
+    private bool _hasProbed;
     private Activity? _activity;
 
     private EtcdEndpoint? _endpoint;
@@ -79,7 +80,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
 
         if (_deadline != Timeout.InfiniteTimeSpan)
         {
-            _checksTerm = _deadline > TermProbe.Interval
+            _checksTerm = _deadline > TermProbe.Interval && _calls.Options.DetectsElections
                 && (options.EndsAtElection || RetryPlan.RepeatsAtElection(_method, options));
             _calls.Wheel.Add(this, _checksTerm ? TermProbe.Interval : _deadline);
         }
@@ -199,6 +200,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
             _endpoint = endpoint;
             _token = token;
             _termAtSend = _calls.Store.Term;
+            _hasProbed = false;
             request = _request!;
             call = _calls.Transport.Open(endpoint, head, this);
             _call = call;

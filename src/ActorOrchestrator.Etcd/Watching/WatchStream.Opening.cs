@@ -87,7 +87,11 @@ internal sealed partial class WatchStream
         catch (Exception e) when (e is EtcdException or ObjectDisposedException)
         {
             attempt.IsAskingForStatus = false;
-            VersionUnknown(calls.Log, endpoint, e.Message);
+            if (!attempt.HasLoggedUnknownVersion)
+            {
+                attempt.HasLoggedUnknownVersion = true;
+                VersionUnknown(calls.Log, endpoint, e.Message);
+            }
         }
     }
 
@@ -171,6 +175,8 @@ internal sealed partial class WatchStream
     {
         /// <summary>Whether the member's status was asked for and has not come.</summary>
         public bool IsAskingForStatus { get; set; }
+
+        public bool HasLoggedUnknownVersion { get; set; }
 
         public void OnMessage(ReadOnlySequence<byte> message) => stream.OnMessage(this, message);
 

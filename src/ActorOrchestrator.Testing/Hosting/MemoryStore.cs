@@ -22,6 +22,7 @@ internal sealed class MemoryStore(TimeProvider time) : ICommitStore
     {
         RequestCheck.Check(request, MaxTxnOps);
         TxnResponse response = _keys.Txn(request);
+        response.Header = new ResponseHeader { Revision = Revision };
         foreach (Record change in _keys.Changed)
         {
             Changes.Enqueue(change.ToMessage());

@@ -87,7 +87,7 @@ internal sealed class ClusterReader(
     private async Task<StoreInfo> StoreAsync(StoreInfo before, CancellationToken stop)
     {
         StoreInfo store = await _store.ReadAsync(before, stop);
-        if (store.Usage is null || store.Endpoints.All(endpoint => endpoint.Status?.Leader is null))
+        if (!store.Endpoints.Any(endpoint => endpoint.IsDenied || endpoint.Status?.Leader is not null))
         {
             return store;
         }
@@ -99,7 +99,7 @@ internal sealed class ClusterReader(
             Alert? nearlyFull = stored.Alerts.FirstOrDefault(alert => alert.Code is StoreAlerts.NearlyFullCode);
             return store with
             {
-                FullAt = store.Usage.IsNearlyFull ? store.FullAt ?? nearlyFull?.Deadline : null,
+                FullAt = store.Usage is { IsNearlyFull: true } ? store.FullAt ?? nearlyFull?.Deadline : null,
                 IsUncompacted = stored.Alerts.Any(alert => alert.Code is StoreAlerts.UncompactedCode),
             };
         }

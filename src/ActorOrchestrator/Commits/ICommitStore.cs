@@ -9,16 +9,33 @@ internal interface ICommitStore
     /// <param name="request">It may be applied twice, because it is sent again after a lost answer.</param>
     ValueTask<TxnResponse> TxnAsync(TxnRequest request);
 
+    /// <returns>At least the sizes.</returns>
     ValueTask<StatusResponse> StatusAsync();
 }
 
 internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
 {
-    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
+    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never, EndsAtElection = true };
 
     public CallOptions Call { get; init; } = new() { Repeat = RepeatRule.Idempotent };
 
     public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Call);
 
-    public ValueTask<StatusResponse> StatusAsync() => etcd.Maintenance.StatusAsync(Once);
+    public async ValueTask<StatusResponse> StatusAsync()
+    {
+        try
+        {
+            return await etcd.Maintenance.StatusAsync(Once).ConfigureAwait(false);
+        }
+        catch (EtcdException denied)
+            when (denied.Is(EtcdErrorTexts.PermissionDenied) && etcd is EtcdClient { Sizes: { } probe })
+        {
+            if (await probe.ReadAsync(denied.Endpoint!).ConfigureAwait(false) is { } sizes)
+            {
+                return sizes;
+            }
+
+            throw;
+        }
+    }
 }

@@ -88,10 +88,6 @@ internal sealed class AlertMonitor(
         }
 
         _storeInfo = await _store.ReadAsync(_storeInfo, stop).ConfigureAwait(false);
-        // Followers observe it too, so that the alert survives a change of the leader.
-        bool isUncompacted = setting.Options.CompactionInterval is null
-            && await _history.IsUncompactedAsync(_storeInfo, stop).ConfigureAwait(false);
-        _storeInfo = _storeInfo with { IsUncompacted = isUncompacted };
         StoredAlertList? stored = null;
         List<Alert> found = [];
         try
@@ -101,6 +97,14 @@ internal sealed class AlertMonitor(
         catch (EtcdException failed)
         {
             found.Add(StoreAlerts.Unreadable(failed.Code, StoreAlerts.TextOf(failed)));
+        }
+
+        // Followers observe the history too, so that its alert survives a change of the leader.
+        if (stored is not null && setting.Options.CompactionInterval is null)
+        {
+            bool isUncompacted =
+                await _history.IsUncompactedAsync(_storeInfo, stored.Revision, stop).ConfigureAwait(false);
+            _storeInfo = _storeInfo with { IsUncompacted = isUncompacted };
         }
 
         DateTimeOffset now = setting.Time.GetUtcNow();

@@ -14,9 +14,9 @@ internal sealed class HistoryClient(IEtcdClient etcd, KeyPrefix root, TimeProvid
     private bool _isEtcdItself;
     private bool _isUncompacted;
 
-    public async Task<bool> IsUncompactedAsync(StoreInfo store, CancellationToken stop)
+    public async Task<bool> IsUncompactedAsync(StoreInfo store, long revision, CancellationToken stop)
     {
-        StoreStatus? status = store.Endpoints.Select(one => one.Status).MaxBy(one => one?.Usage?.Share);
+        StoreStatus? status = store.Endpoints.Select(one => one.Space).MaxBy(one => one?.Usage?.Share);
         if (status?.Usage is not { } usage)
         {
             return _isUncompacted;
@@ -24,7 +24,7 @@ internal sealed class HistoryClient(IEtcdClient etcd, KeyPrefix root, TimeProvid
 
         // The embedded etcd compacts by size, so it may wait long. It reports its quota, and has no free pages.
         _isEtcdItself |= usage.IsAssumed || status.SizeBytes != status.SizeInUseBytes;
-        var current = new HistoryGrowth(status.Revision, usage.UsedBytes, time.GetElapsedTime(0));
+        var current = new HistoryGrowth(revision, usage.UsedBytes, time.GetElapsedTime(0));
         // A quiet time must not dilute the growth that follows it.
         if (_growth is null || current.UsedBytes <= _growth.UsedBytes)
         {

@@ -106,7 +106,37 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimePr
             asked = Failed(asked, failed);
         }
 
+        if (asked is { IsDenied: true, Status: null })
+        {
+            asked = asked with { Space = await ReadSpaceAsync(endpoint, stop).ConfigureAwait(false) };
+        }
+
         return asked with { Certificates = await certificates.ConfigureAwait(false) };
+    }
+
+    private async Task<StoreStatus> ReadSpaceAsync(EtcdEndpoint endpoint, CancellationToken stop)
+    {
+        ImmutableArray<string> alarms = [];
+        try
+        {
+            AlarmResponse list = await etcd.Maintenance.AlarmAsync(new(), At(endpoint), stop).ConfigureAwait(false);
+            alarms = [.. list.Alarms.Select(one => $"memberID:{one.MemberID} alarm:{NameOf(one.Alarm)}")];
+        }
+        catch (EtcdException)
+        {
+            // etcd 3.5.28 refuses this too, and an outage has its own alert.
+        }
+
+        StatusResponse? sizes =
+            etcd is EtcdClient { Sizes: { } probe } ? await probe.ReadAsync(endpoint).ConfigureAwait(false) : null;
+        return new StoreStatus(
+            Member: "", Leader: null, Version: "", Revision: 0, Term: 0, Index: 0, AppliedIndex: 0, sizes?.DbSize ?? 0,
+            sizes?.DbSizeInUse ?? 0, Took: default, alarms)
+        {
+            Usage = sizes is null ? null : await UsageOfAsync(sizes, endpoint).ConfigureAwait(false),
+        };
+
+        static string NameOf(AlarmType alarm) => alarm.ToString().ToUpperInvariant();
     }
 
     private async Task<StoreUsage> UsageOfAsync(StatusResponse status, EtcdEndpoint endpoint)

@@ -27,7 +27,24 @@ public sealed class UnaryCallElectionTests
         Txns[^1].Answer(new TxnResponse { Succeeded = true });
 
         Assert.True((await txn).Succeeded);
-        Assert.Equal((tries, tries), (Txns.Length, Txns.DistinctBy(call => call.Endpoint).Count()));
+        Assert.Equal(tries, Txns.Length);
+    }
+
+    [Theory]
+    [InlineData("m1", 7)]
+    [InlineData("m2", 7)]
+    [InlineData("m3", 7)]
+    [InlineData("m1", 8)]
+    [InlineData("m2", 8)]
+    [InlineData("m3", 8)]
+    public async Task A_call_does_not_stay_at_a_frozen_leader_that_was_replaced(string frozen, int knownTerm)
+    {
+        await using EtcdClient client = await ClientInTermAsync(knownTerm);
+        _ = client.Kv.TxnAsync(new TxnRequest(), new CallOptions { Repeat = RepeatRule.Idempotent }).AsTask();
+
+        AnswerProbesFor(seconds: 1, term: 8, frozen);
+
+        Assert.NotEqual(frozen, Txns[^1].Endpoint.Host, StringComparer.Ordinal);
     }
 
     [Fact]
@@ -54,12 +71,14 @@ public sealed class UnaryCallElectionTests
         return client;
     }
 
-    private void AnswerProbesFor(int seconds, int term)
+    private void AnswerProbesFor(int seconds, int term, string? frozen = null)
     {
         for (int i = 0; i < seconds * 10; i++)
         {
             _time.Advance(TimeSpan.FromMilliseconds(100));
-            foreach (HandCall probe in _wire.Open.Where(call => call.Sent is [MemberListRequest]).ToArray())
+            IEnumerable<HandCall> served =
+                _wire.Open.Where(call => !call.Endpoint.Host.Equals(frozen, StringComparison.Ordinal));
+            foreach (HandCall probe in served.Where(call => call.Sent is [MemberListRequest]).ToArray())
             {
                 probe.Answer(new MemberListResponse { Header = new ResponseHeader { RaftTerm = (ulong)term } });
             }

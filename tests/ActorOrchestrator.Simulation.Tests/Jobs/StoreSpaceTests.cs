@@ -29,7 +29,7 @@ public sealed class StoreSpaceTests
     }
 
     [Fact]
-    public async Task The_leader_compacts_before_its_interval_when_history_has_filled_half_of_the_assumed_quota()
+    public async Task The_leader_compacts_before_its_interval_when_history_has_filled_half_of_the_quota()
     {
         await using Mailroom room = await StartSmallAsync(o => o.CompactionInterval = Second * 3_600);
 
@@ -39,17 +39,18 @@ public sealed class StoreSpaceTests
     }
 
     [Fact]
-    public async Task A_member_without_the_option_goes_by_the_assumed_quota_of_the_leader()
+    public async Task The_leader_stores_its_assumed_quota_and_a_leader_with_the_default_removes_it()
     {
         await using Mailroom room = await StartSmallAsync(_ => { });
-        TestMember other = await room.Cluster.AddMemberAsync(o => o.Advanced.AssumedQuotaBytes = 2L << 30);
-        await room.WaitAsync(10);
+        await room.Cluster.AddMemberAsync(o => o.Advanced.AssumedQuotaBytes = 2L << 30);
+        var key = EtcdKey.Of($"{Mailroom.Root}quota");
+        await room.WaitAsync(15);
+        Assert.Equal("8388608", room.Cluster.Find(key)?.Value.ToStringUtf8());
 
-        await Assert.ThrowsAsync<JobException>(() => SendLargeCommandsAsync(room, count: 300));
+        await room.Cluster.StopAsync(room.Cluster.Members[0]);
+        await room.WaitAsync(15);
 
-        JobException refused =
-            await Assert.ThrowsAsync<JobException>(() => other.Jobs<int>().EnqueueAsync("a", new Note("x")));
-        Assert.Contains("four fifths of its quota", refused.Message, StringComparison.Ordinal);
+        Assert.Null(room.Cluster.Find(key));
     }
 
     [Fact]

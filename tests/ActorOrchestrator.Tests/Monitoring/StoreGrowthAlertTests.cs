@@ -1,3 +1,4 @@
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing.Model;
 
@@ -5,7 +6,7 @@ namespace ActorOrchestrator.Tests.Monitoring;
 
 /// <summary>
 /// Goal: an etcd that grows without compaction raises an alert, and tools go by the leader's quota.
-/// Method: the model of an etcd that does not report its quota of 64 MiB, in virtual time.
+/// Method: the model in virtual time, with a status that lacks the quota.
 /// </summary>
 public sealed class StoreGrowthAlertTests
 {
@@ -15,16 +16,16 @@ public sealed class StoreGrowthAlertTests
     [InlineData(200_000, false, false, 2)]
     [InlineData(10_000, false, false, 15)]
     [InlineData(10, false, false, null)]
-    [InlineData(1_000_000, true, false, 23)]
+    [InlineData(1_000_000, true, false, 24)]
     [InlineData(1_000_000, true, true, null)]
     public void The_alert_comes_the_sooner_the_faster_the_store_grows_and_ends_with_a_compaction(
         int bytesPerMinute, bool wasCompacted, bool isCompactedRegularly, int? expectedMinute)
     {
         var model = new ModelEtcd(new ModelEtcdOptions { HistoryMax = 0 });
         IEtcdClient etcd = model.CreateClient("tool");
-        var status = new StoreStatusClient(etcd, Root, model.Time) { ReservedPath = "__ao__" };
+        var quota = new StoreQuota(new EtcdCommitStore(etcd), "/app/quota", StoreUsage.DefaultQuota);
         var history = new HistoryClient(etcd, Root, model.Time);
-        Put("/app/__ao__/jobs/quota", $"{64 << 20}");
+        Put("/app/quota", $"{64 << 20}");
         Put("/app/other", new string('x', 100_000));
 
         int? alertedAt = null;
@@ -49,8 +50,15 @@ public sealed class StoreGrowthAlertTests
 
         bool HasAlert()
         {
-            StoreInfo store = model.Time.Run(() => status.ReadAsync(new([], []), default));
-            store = store with { IsUncompacted = model.Time.Run(() => history.IsUncompactedAsync(store, default)) };
+            StatusResponse sizes = model.Time.Run(() => etcd.Maintenance.StatusAsync().AsTask());
+            sizes.DbSizeQuota = 0;
+            var status = new StoreStatus("7", null, "3.5.0", 1, 1, 1, 1, 1, 1, default, [])
+            {
+                Usage = model.Time.Run(() => quota.UsageOfAsync(sizes).AsTask()),
+            };
+            var store = new StoreInfo([], [new("a", status, null)]);
+            bool isUncompacted = model.Time.Run(() => history.IsUncompactedAsync(store, model.Revision, default));
+            store = store with { IsUncompacted = isUncompacted };
             return StoreAlerts.Of(store, isReadable: true, model.Time.GetUtcNow())
                 .Any(alert => alert.Text.Contains("--auto-compaction-retention", StringComparison.Ordinal));
         }

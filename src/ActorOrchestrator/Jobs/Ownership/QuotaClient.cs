@@ -37,7 +37,7 @@ internal sealed class QuotaClient(JobHost host)
         StoreUsage? usage = null;
         try
         {
-            StatusResponse status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
+            StatusResponse status = await new EtcdCommitStore(host.Setting.Etcd).StatusAsync().ConfigureAwait(false);
             usage = await _quota.UsageOfAsync(status).ConfigureAwait(false);
         }
         catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
@@ -52,12 +52,14 @@ internal sealed class QuotaClient(JobHost host)
         host.Later(() => OnUsage(usage));
     }
 
-    // Some releases of etcd 3.5 and 3.6 tell their status only to root.
+    // Some releases of etcd 3.5 and 3.6 tell their status only to root, and their metrics may be on another port.
     private void OnDenied()
     {
         _notBefore = TimeSpan.MaxValue;
         host.Telemetry.Troubled(
-            "AO-JOB-0314", "etcd does not tell its size to this login, so there is no warning before it is full.");
+            "AO-JOB-0314",
+            "etcd does not tell its size to this login, so there is no warning before it is full. Upgrade etcd to its "
+            + "latest patch release, or monitor its own metrics.");
     }
 
     private void OnUsage(StoreUsage? usage)

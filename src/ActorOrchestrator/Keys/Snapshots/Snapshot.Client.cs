@@ -63,8 +63,9 @@ public sealed partial class Snapshot
             (keys, reserved) = (keys.Remove(key), reserved.Remove(key));
             if (write.RequestPut is { } put)
             {
+                long lease = put.IgnoreLease ? old!.LeaseId : put.Lease;
                 var state = new KeyState(
-                    key, put.Value, old?.CreateRevision ?? revision, revision, (old?.Version ?? 0) + 1, put.Lease);
+                    key, put.Value, old?.CreateRevision ?? revision, revision, (old?.Version ?? 0) + 1, lease);
                 (keys, reserved) = own.Has(key) ? (keys, reserved.Set(state)) : (keys.Set(state), reserved);
             }
         }

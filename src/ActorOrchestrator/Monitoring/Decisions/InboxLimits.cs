@@ -27,7 +27,7 @@ internal sealed record InboxLimits(int Total, IReadOnlyDictionary<string, int> K
         if (IsNear(totalWeight, Total))
         {
             string text = $"All inboxes together are at {Share(totalWeight, Total)} (TotalInboxLimit). At the limit, "
-                + "new reminders are refused, and so are commands for jobs that are paused or behind. "
+                + "jobs that are paused or behind take nothing, and others at most 20 reminders. "
                 + "Run `ao inbox list`, or raise the limit.";
             yield return new Alert(Severity.Warning, Area.Job, "inboxes", text) { Code = TotalCode };
         }

@@ -21,7 +21,7 @@ internal static class StoreAlerts
     public static ImmutableArray<Alert> Of(StoreInfo store, bool isReadable, DateTimeOffset now)
     {
         Alert[] errors =
-            [.. store.Endpoints.SelectMany(endpoint => endpoint.Status?.Errors ?? []).Select(OfError).Distinct()];
+            [.. store.Endpoints.SelectMany(endpoint => endpoint.Space?.Errors ?? []).Select(OfError).Distinct()];
         IEnumerable<Alert> silent =
             from endpoint in store.Endpoints
             where isReadable && endpoint is { Failure: not null, IsDenied: false }

@@ -14,7 +14,7 @@ internal sealed record StoreInfo(ImmutableArray<StoreMember> Members, ImmutableA
     internal bool IsUncompacted { get; init; }
 
     /// <summary>Of the member that is closest to its quota; null if none has answered.</summary>
-    internal StoreUsage? Usage => Endpoints.Select(one => one.Status?.Usage).MaxBy(usage => usage?.Share);
+    internal StoreUsage? Usage => Endpoints.Select(one => one.Space?.Usage).MaxBy(usage => usage?.Share);
 }
 
 /// <summary>A member of etcd.</summary>
@@ -37,6 +37,9 @@ internal sealed record StoreEndpoint(
 {
     /// <summary>Whether it answers, but tells its status only to root, as some releases of 3.5 and 3.6 do.</summary>
     internal bool IsDenied { get; init; }
+
+    /// <summary>Its sizes and alarms, which may be known although its status is denied.</summary>
+    internal StoreStatus? Space { get => field ?? Status; init; }
 
     /// <summary>Those that the last probe has seen.</summary>
     internal ImmutableArray<CertificateValidity> Certificates { get; init; } = [];

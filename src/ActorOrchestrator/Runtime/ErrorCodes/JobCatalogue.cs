@@ -155,7 +155,7 @@ internal static class JobCatalogue
             "AO-JOB-0336",
             "The inboxes of all jobs together have reached four fifths of TotalInboxLimit.",
             "Commands, reminders and dead letters all count, and one above 1 KiB counts as 4, 16 or 64. At the limit, "
-                + "new reminders are refused, and so are commands for jobs that are paused or behind.",
+                + "jobs that are paused or behind take nothing, and others at most 20 reminders.",
             "Find the entries with ao inbox list. Let their jobs run, discard entries, or raise TotalInboxLimit in "
                 + "every process if etcd has room."),
         new(

@@ -32,6 +32,7 @@ internal static class TxnText
 
     private static string Of(RequestOp op) => op switch
     {
+        { RequestPut: { IgnoreLease: true } put } => $"put {Name(put.Key)} {Words(put.Value)} @same",
         { RequestPut: { } put } =>
             $"put {Name(put.Key)} {Words(put.Value)}{(put.Lease > 0 ? $" @{put.Lease}" : "")}",
         { RequestDeleteRange: { } delete } => $"delete {Name(delete.Key, delete.RangeEnd)}",

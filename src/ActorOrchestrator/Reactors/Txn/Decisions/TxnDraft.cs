@@ -142,7 +142,7 @@ internal sealed class TxnDraft
         {
             if (wanted is not null)
             {
-                bool hasLease = wanted.LeaseId != 0 && _ledger.Find(key)?.LeaseId == wanted.LeaseId
+                bool hasLease = wanted.LeaseId == _form.Lease && _ledger.Find(key)?.LeaseId == wanted.LeaseId
                     && group.Guarded.ContainsKey(key);
                 more.Writes[key] = TxnParts.Put(key, wanted.Value, wanted.LeaseId, hasLease);
                 continue;
