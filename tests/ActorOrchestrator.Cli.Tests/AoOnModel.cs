@@ -1,5 +1,6 @@
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Testing.Model;
+using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Cli.Tests;
 
@@ -11,9 +12,10 @@ internal sealed class AoOnModel
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.Ordinal);
 
-    public AoOnModel(int members = 1, string version = "3.5.30")
+    public AoOnModel(int members = 1, string version = "3.5.30", FaultPlan? faults = null)
     {
-        Etcd = new ModelEtcd(new ModelEtcdOptions { Members = members, Version = version });
+        Etcd = new ModelEtcd(
+            new ModelEtcdOptions { Members = members, Version = version, Faults = faults ?? FaultPlan.None });
         _variables["AO_ENDPOINTS"] = string.Join(',', Etcd.Endpoints);
     }
 

@@ -11,6 +11,9 @@ internal sealed class StoreMemberReplace : Verb
 {
     private const string Refused = "AO-CLI-9129";
 
+    private static readonly TimeSpan RetryPeriod = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(500);
+
     private readonly Argument<string> _member =
         Required<string>("MEMBER", "The member's id or name, as shown by ao store member list.");
 
@@ -44,8 +47,7 @@ internal sealed class StoreMemberReplace : Verb
             return ExitCodes.Done;
         }
 
-        await etcd.Cluster.MemberRemoveAsync(lost.ID, cancellationToken: stop);
-        MemberAddResponse added = await AddAsync(call, etcd, lost, stop);
+        MemberAddResponse added = await ReplaceAsync(call, etcd, lost, stop);
         return call.Print(new Report(EtcdMembers.Columns, [EtcdMembers.Row(added.Member)])
         {
             Document = EtcdJson.Of(added),
@@ -53,20 +55,50 @@ internal sealed class StoreMemberReplace : Verb
         });
     }
 
-    private static async Task<MemberAddResponse> AddAsync(
+    // The removal erases the member's name and URLs, so a second run could not complete what this one leaves.
+    private static async Task<MemberAddResponse> ReplaceAsync(
         Call call, IEtcdClient etcd, EtcdMember lost, CancellationToken stop)
     {
+        TimeProvider time = call.Shell.Time;
+        long start = time.GetTimestamp();
         try
         {
-            var request = new MemberAddRequest { PeerURLs = { lost.PeerURLs }, IsLearner = lost.IsLearner };
-            return await etcd.Cluster.MemberAddAsync(request, cancellationToken: stop);
+            while (true)
+            {
+                try
+                {
+                    return await RunRemainingStepsAsync(etcd, lost, stop);
+                }
+                catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent
+                    && time.GetElapsedTime(start) < RetryPeriod + call.Settings.Timeout)
+                {
+                    await Task.Delay(RetryPause, time, stop);
+                }
+            }
         }
         catch (Exception failure) when (failure is EtcdException or OperationCanceledException)
         {
-            call.Progress("The member was removed. If the member list lacks its successor, run: ao store member add "
+            call.Progress("If the member list now lacks both the member and its successor, run: ao store member add "
                 + $"{lost.Name} --peer-urls {string.Join(',', lost.PeerURLs)}");
             throw;
         }
+    }
+
+    private static async Task<MemberAddResponse> RunRemainingStepsAsync(
+        IEtcdClient etcd, EtcdMember lost, CancellationToken stop)
+    {
+        MemberListResponse all = await etcd.Cluster.MemberListAsync(cancellationToken: stop);
+        if (all.Members.Any(member => member.ID == lost.ID))
+        {
+            await etcd.Cluster.MemberRemoveAsync(lost.ID, cancellationToken: stop);
+        }
+        else if (all.Members.FirstOrDefault(member => member.PeerURLs.Any(lost.PeerURLs.Contains)) is { } successor)
+        {
+            return new MemberAddResponse { Header = all.Header, Member = successor, Members = { all.Members } };
+        }
+
+        var request = new MemberAddRequest { PeerURLs = { lost.PeerURLs }, IsLearner = lost.IsLearner };
+        return await etcd.Cluster.MemberAddAsync(request, cancellationToken: stop);
     }
 
     // Only the configured endpoints are asked: the login must not go to addresses that a member list names.
