@@ -40,6 +40,7 @@ public sealed class EtcdClient : IEtcdClient
         HasLogin = options.User is not null || options.Tls?.CertificateFile is not null;
         _calls = new Calls(options, transport);
         _watch = new WatchClient(_calls);
+        _calls.Terms.OnAvoided = _watch.Leave;
         _lease = new LeaseClient(_calls);
         Kv = new KvClient(_calls);
         Election = new ElectionClient(_calls, Kv, _watch);

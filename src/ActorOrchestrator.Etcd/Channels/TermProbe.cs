@@ -14,6 +14,10 @@ internal sealed class TermProbe(Calls calls)
     /// <summary>How often a call without an answer looks at the term.</summary>
     public static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>Gets an endpoint that has missed an election. Its streams would be silent until a PING fails.
+    /// </summary>
+    public Action<EtcdEndpoint>? OnAvoided { get; set; }
+
     /// <summary>The answers show in <see cref="StoreView.Term"/>.</summary>
     public void Ask()
     {
@@ -40,6 +44,7 @@ internal sealed class TermProbe(Calls calls)
         foreach (EtcdEndpoint endpoint in ((IEtcdCalls)calls).Endpoints.Where(IsBehind))
         {
             calls.EndpointFailed(endpoint, why);
+            OnAvoided?.Invoke(endpoint);
         }
     }
 

@@ -56,6 +56,15 @@ internal sealed class WatchClient(Calls calls) : IEtcdWatch
         }
     }
 
+    /// <summary>Moves the watches of an endpoint to another, unless they have asked for that one.</summary>
+    public void Leave(EtcdEndpoint endpoint)
+    {
+        foreach (WatchStream stream in Streams())
+        {
+            stream.Leave(endpoint);
+        }
+    }
+
     /// <summary>Ends all watches; their readers end without an exception.</summary>
     public void Dispose()
     {

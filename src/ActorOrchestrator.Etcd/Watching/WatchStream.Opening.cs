@@ -8,6 +8,23 @@ internal sealed partial class WatchStream
 {
     private static readonly TimeSpan MaxCreateWait = TimeSpan.FromSeconds(5);
 
+    /// <inheritdoc cref="WatchClient.Leave"/>
+    public void Leave(EtcdEndpoint endpoint)
+    {
+        Attempt attempt;
+        lock (_gate)
+        {
+            if (options.Endpoint is not null || _open?.Endpoint != endpoint)
+            {
+                return;
+            }
+
+            attempt = _attempt!;
+        }
+
+        Lose(attempt, failure: null);
+    }
+
     private void Open()
     {
         _attempt = new Attempt(this);

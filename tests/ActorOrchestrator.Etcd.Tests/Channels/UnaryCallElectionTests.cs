@@ -47,6 +47,21 @@ public sealed class UnaryCallElectionTests
         Assert.NotEqual(frozen, Txns[^1].Endpoint.Host, StringComparer.Ordinal);
     }
 
+    [Theory]
+    [InlineData(7, true)]
+    [InlineData(8, false)]
+    public async Task A_watch_leaves_a_silent_member_that_has_missed_an_election(int term, bool stays)
+    {
+        await using EtcdClient client = await ClientInTermAsync(7);
+        await using IEtcdWatcher watcher = client.Watch.Open(new WatchSpec(KeyRange.Single("k")));
+        EtcdEndpoint first = _wire.Last.Endpoint;
+        _ = client.Kv.TxnAsync(new TxnRequest(), new CallOptions { Repeat = RepeatRule.Idempotent }).AsTask();
+
+        AnswerProbesFor(seconds: 2, term, frozen: stays ? null : first.Host);
+
+        Assert.Equal(stays, Assert.Single(_wire.Open, call => call.Sent is [WatchRequest]).Endpoint == first);
+    }
+
     [Fact]
     public async Task A_repeated_call_keeps_its_deadline_and_the_doubt_about_its_first_try()
     {
