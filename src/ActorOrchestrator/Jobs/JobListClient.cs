@@ -69,13 +69,11 @@ internal sealed class JobListClient(IEtcdClient etcd, JobKeys keys)
     {
         try
         {
-            StatusResponse status = await etcd.Maintenance
-                .StatusAsync(new CallOptions { Repeat = RepeatRule.Never }, cancel).ConfigureAwait(false);
-            return status.Errors.Any(error => error.Contains("NOSPACE", StringComparison.Ordinal));
+            return await HasSpaceAlarmAsync(cancel).ConfigureAwait(false);
         }
         catch (EtcdException)
         {
-            // Some releases of etcd tell their status only to root. What was read about the jobs still holds.
+            // What was read about the jobs still holds.
             return false;
         }
     }
@@ -88,6 +86,22 @@ internal sealed class JobListClient(IEtcdClient etcd, JobKeys keys)
             {
                 yield return (path, state);
             }
+        }
+    }
+
+    private async Task<bool> HasSpaceAlarmAsync(CancellationToken cancel)
+    {
+        var once = new CallOptions { Repeat = RepeatRule.Never };
+        try
+        {
+            StatusResponse status = await etcd.Maintenance.StatusAsync(once, cancel).ConfigureAwait(false);
+            return status.Errors.Any(error => error.Contains("NOSPACE", StringComparison.Ordinal));
+        }
+        catch (EtcdException denied) when (denied.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            // Some releases tell their status only to root. The list of alarms costs an entry in the Raft log.
+            AlarmResponse list = await etcd.Maintenance.AlarmAsync(new(), once, cancel).ConfigureAwait(false);
+            return list.Alarms.Any(alarm => alarm.Alarm is AlarmType.Nospace);
         }
     }
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Tests.Monitoring;
@@ -33,6 +34,7 @@ public sealed class RecommendedEtcdSpaceTests
         }
 
         Assert.InRange((await new EtcdCommitStore(app).StatusAsync()).DbSizeInUse, 1, 1 << 20);
+        Assert.True(await new JobListClient(app, new JobKeys("/app/r/")).IsFullAsync(patience.Token));
         Assert.Equal(2L << 30, store.Usage!.QuotaBytes);
         Assert.Contains(StoreAlerts.Of(store, isReadable: true, default), alert => alert.Code is StoreAlerts.FullCode);
     }
