@@ -1,3 +1,4 @@
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
 
@@ -28,6 +29,17 @@ public sealed class SnapshotClientTests
         Assert.Equal((1_001, 1_003L), (read.Count, read.Revision));
         Assert.Equal("1000", read.Find(EtcdKey.Of("/a/1000"))?.Value.ToStringUtf8());
         Assert.Empty(read.Changes);
+    }
+
+    [Fact]
+    public void A_key_keeps_its_lease_after_a_put_that_does_not_name_it()
+    {
+        var key = EtcdKey.Of("/a/k");
+        RequestOp[] puts = [TxnParts.Put(key, key.Bytes, lease: 7), TxnParts.Put(key, key.Bytes, 7, hasLease: true)];
+
+        Snapshot after = Read(_ => Task.CompletedTask).After(puts, revision: 2, new ReservedKeys(Root, "own"));
+
+        Assert.Equal(7, after.Find(key)?.LeaseId);
     }
 
     [Theory]

@@ -34,6 +34,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await jobs.MoveAsync(UpgradeNode.Kind, UpgradeNode.Jobs[0], Members[^1]);
 
         await DeployAsync(cluster, ledger, from: Released, to: Current);
+        await SpreadClaimsAsync(jobs, client);
         await DeployAsync(cluster, ledger, from: Current, to: Released);
 
         ledger.Close();
@@ -53,6 +54,26 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         IEnumerable<Entry> received = all.Where(entry => entry.Act is Act.Received);
         output.WriteLine($"Received: {JobFaultTests.Counts(received.Select(entry => Item.TrafficOf(entry.Sender)))}");
         Directory.Delete(ledger.Folder, recursive: true);
+    }
+
+    // With a login, a process spreads its claims over leases once no process of 0.4.0 is left. A rollback meets those.
+    private static async Task SpreadClaimsAsync(JobClient jobs, EtcdClient client)
+    {
+        await RealTime.Eventually(async () =>
+        {
+            string job = UpgradeNode.Jobs[1];
+            foreach (string member in Members[1..])
+            {
+                await jobs.MoveAsync(UpgradeNode.Kind, job, member);
+                await RealTime.Eventually(
+                    async () => Assert.Equal(member, (await jobs.GetStatusAsync(UpgradeNode.Kind, job))?.Member));
+            }
+
+            RangeResponse all = await client.Kv.GetAsync(KeyRange.Prefix("/app/"));
+            string claim = $"/claim/{UpgradeNode.Kind}/{job}";
+            KeyValue stored = all.Kvs.Single(pair => pair.Key.ToStringUtf8().EndsWith(claim, StringComparison.Ordinal));
+            Assert.Contains("\"session\":", stored.Value.ToStringUtf8(), StringComparison.Ordinal);
+        });
     }
 
     private static async Task UntilInboxesAreEmptyAsync(JobClient jobs)

@@ -24,7 +24,8 @@ internal sealed class UpgradeNode(
 
     /// <param name="args">The endpoint of etcd, the ledger's folder, the name of the process, and its member id.
     /// </param>
-    public static async Task RunAsync(string[] args)
+    /// <param name="configure">Sets what the last release does not have.</param>
+    public static async Task RunAsync(string[] args, Action<OrchestratorOptions>? configure = null)
     {
         var ledger = new UpgradeLedger(args[1]);
         using var witness = new Witness(ledger.Folder, process: args[2]);
@@ -36,6 +37,7 @@ internal sealed class UpgradeNode(
             o.MemberId = args[3];
             o.UseEtcd(args[0]).AddJobs<UpgradeActor, int, long>(Kind).AddMessage<Item>().AddMessage<Request>();
             o.AddSchedule<Tick>(Schedule, "* * * * * *");
+            configure?.Invoke(o);
         });
 
         using IHost host = builder.Build();
