@@ -182,13 +182,13 @@ public sealed class AkkaIdiomTests
     public async Task Wrong_Props_fail_only_their_own_job()
     {
         await using JobService service = await StartAsync(
-            job => job.Id is "x" ? Props.Create<Untyped>().WithDispatcher("missing") : Props.Create<Untyped>());
+            job => job.Id is "x" ? Props.Create<Untyped>().WithDispatcher("missing") : Props.Create<Introspective>());
         await service.Jobs().PutAsync("y", "v");
 
         JobStatus status = await service.UntilAsync("x", job => job.State is JobState.Retrying);
 
         Assert.Contains("Dispatcher [missing]", status.LastError, StringComparison.Ordinal);
-        Assert.Equal(1, (await service.Jobs().AskAsync<Sum>("y", new Add(1))).Total);
+        Assert.Equal(new Sum(0, nameof(Introspective)), await service.Jobs().AskAsync<Sum>("y", new Add(1)));
     }
 
     [Fact]
