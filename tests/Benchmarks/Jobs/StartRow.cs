@@ -67,8 +67,9 @@ internal static class StartRow
             long end = await witness.AllStartedAsync(jobs);
 
             (cpu, etcdCpu) = (Figure.Cpu - cpu, Usage.Of(etcd.Id).CpuSeconds - etcdCpu);
-            long revision = await RevisionAsync();
             heap = GC.GetTotalMemory(forceFullCollection: true) - heap;
+            await Task.Delay(idling); // The leader's next summary still reports the start.
+            long revision = await RevisionAsync();
             await Task.Delay(idling);
             return new Round(
                 Stopwatch.GetElapsedTime(start, end).TotalSeconds, cpu.TotalSeconds + etcdCpu, etcdCpu, heap / 1e6,

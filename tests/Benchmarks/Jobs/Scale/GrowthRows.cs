@@ -48,8 +48,8 @@ internal sealed class GrowthRows(ScaleSettings settings) : IAsyncDisposable
             await service.CallAsync(Call.Command, count: 1, jobs: 1, first: jobs - 1);
         }
 
-        // The last reports of the jobs are still on their way, and are no cost of idle jobs.
-        await Task.Delay(settings.Window / 4);
+        // Within a minute, the leader deletes the id of each call above. That is no cost of idle jobs.
+        await Task.Delay(settings.Window);
         return [.. _services];
     }
 
