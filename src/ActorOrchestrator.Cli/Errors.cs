@@ -194,7 +194,7 @@ internal static class Errors
             "AO-CLI-9200",
             "No members were found.",
             "etcd has no member keys under the root: no member is running, or the root is wrong.",
-            "Start some with `ao dev` or `ao node`, or name the root with --root."),
+            "Start your service, `ao node` or `ao dev`, or name the root with --root."),
         new(
             "AO-CLI-9201",
             "A member does not answer.",

@@ -13,7 +13,7 @@ namespace ActorOrchestrator.Schedules;
 internal sealed class RunCommands(OrchestratorSetting setting, int unsent, long unsentBytes)
 {
     private const int MaxCommands = OutboxPlanner.MaxCommands;
-    private const long MaxBytes = 64 * 1024 * 1024;
+    private const long MaxBytes = OutboxPlanner.MaxBytes;
 
     private long _bytes = unsentBytes;
 

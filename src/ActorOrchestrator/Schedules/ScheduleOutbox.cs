@@ -31,6 +31,8 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
 
     public int Count => _commands.Count;
 
+    public long Bytes => _commands.Values.Sum(command => (long)command.Message.Body.Length);
+
     private string EndKey => $"{_prefix}end";
 
     /// <summary>Reads the outbox, and deletes what an interrupted attempt has staged.</summary>
@@ -65,8 +67,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
         }
     }
 
-    public RunCommands BeginAttempt() =>
-        new(setting, Count, _commands.Values.Sum(command => (long)command.Message.Body.Length));
+    public RunCommands BeginAttempt() => new(setting, Count, Bytes);
 
     /// <summary>The changes that send a run's commands without the outbox; null if they do not fit into one save, or
     /// could overtake earlier ones.</summary>
@@ -126,7 +127,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
         }
 
         setting.Telemetry.Schedules.NotSent("AO-JOB-0344", job.Id, Count, $"they wait. {first.Message}");
-        return OutboxPlanner.SendLater(state, Count, first.Message, job.Time.GetUtcNow());
+        return OutboxPlanner.SendLater(state, Count, Bytes, first.Message, job.Time.GetUtcNow());
 
         bool MayTry(OutboxCommand command) => !refusals.ContainsKey(command.Message.To);
     }

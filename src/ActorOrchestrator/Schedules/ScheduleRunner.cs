@@ -37,7 +37,7 @@ internal sealed class ScheduleRunner(
     {
         await _outbox.LoadAsync().ConfigureAwait(true);
         job.Stopping.ThrowIfCancellationRequested();
-        ScheduleState state = OutboxPlanner.SendNow(Adopt(), _outbox.Count, Now);
+        ScheduleState state = OutboxPlanner.SendNow(Adopt(), _outbox.Count, _outbox.Bytes, Now);
         if (state.IsRunning)
         {
             state = _planner.BeginDue(state, Now);
@@ -145,7 +145,8 @@ internal sealed class ScheduleRunner(
         }
 
         JobChanges staged = await _outbox.StageAsync(commands, state.Run!.DueAt, interrupt).ConfigureAwait(true);
-        return await SaveAsync(OutboxPlanner.SendNow(ended, _outbox.Count, Now), staged).ConfigureAwait(true);
+        return await SaveAsync(OutboxPlanner.SendNow(ended, _outbox.Count, _outbox.Bytes, Now), staged)
+            .ConfigureAwait(true);
     }
 
     private async Task AttemptAsync(OpenRun open, RunCommands commands, CancellationToken interrupt)

@@ -57,6 +57,7 @@ public sealed class ScheduleCommandTests : ScheduleFixture
         Assert.Equal("0 1 2 3 4 ", await ReceivedAsync(cluster, count - 1));
         string? alert = ScheduleAlerts.FailureOf(await StatusAsync())?.Text;
         Assert.Contains("3 unsent commands: AO-JOB-0330  The inbox of customers/c1", alert, StringComparison.Ordinal);
+        Assert.Equal(3 * "\"2\"".Length, (await StatusAsync()).UnsentBytes);
 
         await cluster.Members[0].Jobs<int>().ResumeAsync("c1");
         await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(25));

@@ -47,14 +47,16 @@ public sealed class InboxAndScheduleAlertTests : StoredJobsTest
     }
 
     [Theory]
-    [InlineData(199_999, false)]
-    [InlineData(200_000, true)]
-    public void Four_fifths_of_the_outbox_of_a_schedule_are_an_alert(int unsent, bool hasAlert) => Run(async () =>
+    [InlineData(199_999, 51, false)]
+    [InlineData(200_000, 1, true)]
+    [InlineData(1_000, 52, true)]
+    public void Four_fifths_of_an_outbox_are_an_alert(int unsent, int mebibytes, bool hasAlert) => Run(async () =>
     {
         await AddJobAsync(Report);
         await Client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
             {"version":1,"expression":"0 * * * *","timeZone":"UTC","handledUntil":"{{Now:O}}",
-             "outbox":{"count":{{unsent}},"sendAt":"{{Now:O}}","refusedSince":null,"error":null},"history":[]}
+             "outbox":{"count":{{unsent}},"bytes":{{mebibytes << 20}},"sendAt":"{{Now:O}}",
+                       "refusedSince":null,"error":null},"history":[]}
             """);
 
         Assert.Equal(hasAlert ? [$"Warning {Report} AO-JOB-0337"] : [], AlertsOf(await ReadAsync()));

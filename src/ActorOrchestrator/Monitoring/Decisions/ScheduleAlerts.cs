@@ -31,13 +31,16 @@ internal static class ScheduleAlerts
     /// <returns>Null below four fifths of the commands that may be unsent.</returns>
     public static Alert? OfOutbox(ScheduleStatus schedule)
     {
-        if (!InboxLimits.IsNear(schedule.UnsentCommands, OutboxPlanner.MaxCommands))
+        if (!InboxLimits.IsNear(schedule.UnsentCommands, OutboxPlanner.MaxCommands)
+            && !InboxLimits.IsNear(schedule.UnsentBytes, OutboxPlanner.MaxBytes))
         {
             return null;
         }
 
-        string share = InboxLimits.Share(schedule.UnsentCommands, OutboxPlanner.MaxCommands);
-        string text = $"The schedule's outbox has {share} commands. At the limit, a run that enqueues more fails.";
+        string commands = InboxLimits.Share(schedule.UnsentCommands, OutboxPlanner.MaxCommands);
+        string bytes = InboxLimits.Share(schedule.UnsentBytes, OutboxPlanner.MaxBytes);
+        string text = $"The schedule's outbox has {commands} commands, with {bytes} bytes. "
+            + "At either limit, a run that enqueues more fails.";
         return WarningOf(schedule, OutboxCode, text, since: null);
     }
 

@@ -160,7 +160,7 @@ internal static class JobCatalogue
                 + "every process if etcd has room."),
         new(
             "AO-JOB-0337",
-            "A schedule has four fifths of the 250,000 commands that may be unsent.",
+            "A schedule has four fifths of the 250,000 commands or 64 MiB that may be unsent.",
             "One run enqueues that many, or full inboxes refuse the commands of earlier runs. At the limit, a run "
                 + "that enqueues more fails.",
             "Find a job that refuses commands with ao schedule show, or divide the work among several schedules."),

@@ -7,22 +7,26 @@ namespace ActorOrchestrator.Schedules;
 internal static class OutboxPlanner
 {
     public const int MaxCommands = 250_000;
+    public const long MaxBytes = 64 * 1024 * 1024;
 
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(10);
 
     /// <summary>The outbox has so many commands, and they are tried at once.</summary>
-    public static ScheduleState SendNow(ScheduleState state, int count, DateTimeOffset now) => state with
+    public static ScheduleState SendNow(ScheduleState state, int count, long bytes, DateTimeOffset now) => state with
     {
-        Outbox = count == 0 ? null : new OutboxSummary(count, now, state.Outbox?.RefusedSince, state.Outbox?.Error),
+        Outbox = count == 0
+            ? null
+            : new OutboxSummary(count, now, state.Outbox?.RefusedSince, state.Outbox?.Error, bytes),
     };
 
     /// <summary>So many commands are left after a refusal. Each delay doubles the time that they have waited.</summary>
-    public static ScheduleState SendLater(ScheduleState state, int count, string refusal, DateTimeOffset now)
+    public static ScheduleState SendLater(
+        ScheduleState state, int count, long bytes, string refusal, DateTimeOffset now)
     {
         DateTimeOffset since = state.Outbox?.RefusedSince ?? now;
         DateTimeOffset sendAt = now.AddTicks(Math.Clamp((now - since).Ticks, MinDelay.Ticks, MaxDelay.Ticks));
-        return state with { Outbox = new OutboxSummary(count, sendAt, since, Shorten(refusal)) };
+        return state with { Outbox = new OutboxSummary(count, sendAt, since, Shorten(refusal), bytes) };
     }
 
     /// <summary>Counts a command whose job does not exist in the record of its run.</summary>

@@ -96,7 +96,9 @@ internal sealed record OpenRun(DateTimeOffset DueAt, bool IsManual)
 /// <param name="SendAt">When they are tried next.</param>
 /// <param name="RefusedSince">Null unless a command has been refused since the outbox was last empty.</param>
 /// <param name="Error">The latest refusal.</param>
-internal sealed record OutboxSummary(int Count, DateTimeOffset SendAt, DateTimeOffset? RefusedSince, string? Error);
+/// <param name="Bytes">Of its commands.</param>
+internal sealed record OutboxSummary(
+    int Count, DateTimeOffset SendAt, DateTimeOffset? RefusedSince, string? Error, long Bytes = 0);
 
 /// <summary>An expression that was replaced at <paramref name="Until"/>.</summary>
 internal sealed record FormerExpression(string Expression, string TimeZone, DateTimeOffset Until);

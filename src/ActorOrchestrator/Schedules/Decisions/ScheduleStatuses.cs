@@ -54,6 +54,7 @@ internal static class ScheduleStatuses
             // Release 0.4.0 stores only when the last attempt failed.
             FailingSince = state.Run is { Error: not null } run ? run.FailingSince ?? run.EndedAt : null,
             UnsentCommands = state.Outbox?.Count ?? 0,
+            UnsentBytes = state.Outbox?.Bytes ?? 0,
             RefusedSince = state.Outbox?.RefusedSince,
             History = [.. state.History],
         };
