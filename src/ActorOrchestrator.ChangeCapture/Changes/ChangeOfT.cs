@@ -2,7 +2,6 @@ using System.Runtime.Serialization;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Mapping;
-using ActorOrchestrator.Messaging;
 
 namespace ActorOrchestrator.ChangeCapture;
 

@@ -2,6 +2,7 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Hosting.Root;
@@ -102,6 +103,9 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
     /// <summary>Its calls complete when the time moves.</summary>
     public IJobs<TValue> Jobs<TValue>(string? kind = null) =>
         new JobsOfKind<TValue>(() => [(Setting, _sender)], kind);
+
+    /// <summary>Its calls complete when the time moves.</summary>
+    public IEntities<TState> Entities<TState>() => new EntityClient<TState>(() => [(Setting, _sender)], kind: null);
 
     public void OnClockChanged() => Loops.TellAll<JobHostLoop>(new JobHostProtocol.ClockChanged(), this);
 

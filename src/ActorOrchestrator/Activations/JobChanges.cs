@@ -24,8 +24,12 @@ public sealed class JobChanges
 
     internal IDelivery? Acknowledged { get; private set; }
 
-    /// <summary>Up to 100 puts and deletes of keys that only this job writes: the outbox of a schedule.</summary>
+    /// <summary>Further puts and deletes: the outbox of a schedule, or the entities of a partition.</summary>
     internal ImmutableArray<RequestOp> Writes { get; init; } = [];
+
+    /// <summary>Whether others may remove what <see cref="Writes"/> puts, so that a request which is repeated after a
+    /// lost answer must not put it again.</summary>
+    internal bool AppliesOnce { get; init; }
 
     internal IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _commands ?? [];
 

@@ -65,6 +65,8 @@ internal sealed class JobInstance : IUntypedJob
 
     public JobAddress Address { get; }
 
+    public OrchestratorSetting Setting => _setting;
+
     public SaveQueue Saves { get; }
 
     public required bool IsActor { get; init; }

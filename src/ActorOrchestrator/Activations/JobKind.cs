@@ -25,6 +25,12 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
     /// <summary>Whether it has one job, whose id is its name.</summary>
     public bool IsSingleton { get; init; }
 
+    /// <summary>If its jobs are partitions, the <c>EntityOptions</c> of their entities.</summary>
+    public object? Entities { get; init; }
+
+    /// <summary>What is wrong with those options.</summary>
+    public ImmutableArray<string> Faults { get; init; } = [];
+
     public bool IsActor => Actor is not null || Props is not null;
 
     /// <summary>Whether this process only puts the jobs and sends them messages.</summary>

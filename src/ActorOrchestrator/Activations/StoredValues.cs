@@ -10,6 +10,20 @@ internal static class StoredValues
     // With 100 saves in a transaction, several of the largest still fit into etcd's request.
     private const int MaxCheckpointBytes = 256 * 1024;
 
+    // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
+    public static T Read<T>(ICodec<T> codec, ByteString bytes, string what)
+    {
+        try
+        {
+            return codec.Read(bytes.Span);
+        }
+        catch (Exception fault)
+        {
+            throw new JobException(
+                "AO-JOB-0303", $"Its {what} cannot be read as {typeof(T).Name}: {fault.Message}", cause: fault);
+        }
+    }
+
     /// <summary>Adds the members of a stored value that this program does not know to the value that replaces it.
     /// </summary>
     /// <param name="codec">Has read the stored value, and written the new one.</param>

@@ -54,23 +54,9 @@ internal class TypedJob<TValue> : IJob<TValue>
 
     public Task<IDelivery?> ReceiveAsync() => Untyped.ReceiveAsync();
 
-    // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
-    protected static T Read<T>(ICodec<T> codec, ByteString bytes, string what)
-    {
-        try
-        {
-            return codec.Read(bytes.Span);
-        }
-        catch (Exception fault)
-        {
-            throw new JobException(
-                "AO-JOB-0303", $"Its {what} cannot be read as {typeof(T).Name}: {fault.Message}", cause: fault);
-        }
-    }
-
     protected static T ReadAndReport<T>(IUntypedJob job, ICodec<T> codec, ByteString bytes, string what)
     {
-        T value = Read(codec, bytes, what);
+        T value = StoredValues.Read(codec, bytes, what);
         if ((codec as CheckedJson<T>)?.FindUnreportedRename(bytes.Span) is { } rename)
         {
             job.ReportPossibleRename(what, rename);
@@ -98,7 +84,7 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
         job.Checkpoint is { } saved ? ReadAndReport(job, checkpoints, saved, "checkpoint") : default;
 
     public TCheckpoint? LastCheckpoint =>
-        Untyped.LastCheckpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
+        Untyped.LastCheckpoint is { } saved ? StoredValues.Read(checkpoints, saved, "checkpoint") : default;
 
     public Task SaveAsync(TCheckpoint checkpoint) => Untyped.SaveAsync(Encode(checkpoint));
 

@@ -15,7 +15,7 @@ internal static class JobRules
     {
         foreach (JobKind kind in options.Jobs.Concat(options.LeaderActors))
         {
-            foreach (string fault in FaultsOf(kind).Concat(FaultsOfInbox(kind.Options)))
+            foreach (string fault in FaultsOf(kind).Concat(FaultsOfInbox(kind.Options)).Concat(kind.Faults))
             {
                 yield return new OptionFault("AO-CFG-0001", $"\"{kind.Name}\": {fault}");
             }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
@@ -42,6 +43,13 @@ internal sealed record OrchestratorSetting
 
     /// <summary>See <see cref="MemberInfo.ActorAddress"/>.</summary>
     public string? ActorAddress { get; init; }
+
+    /// <summary>Where entities start their actors. Null in a simulation, which does not know Akka.</summary>
+    public object? ActorSystem { get; init; }
+
+    /// <summary>For the states and the replies of entities.</summary>
+    public SharedReadClient Reads =>
+        field ?? LazyInitializer.EnsureInitialized(ref field!, () => new SharedReadClient(Etcd, Continuations));
 
     public required IEtcdClient Etcd { get; init; }
 

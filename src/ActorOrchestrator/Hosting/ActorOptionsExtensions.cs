@@ -1,7 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys.Json;
-using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Reactors;
 using Akka;
 using Akka.Actor;
@@ -159,22 +158,8 @@ public static class ActorOptionsExtensions
         this OrchestratorOptions options, string? name = null, ICodec<T>? codec = null)
     {
         ArgumentNullException.ThrowIfNull(options);
-        bool namesArguments = typeof(T).IsDefined(typeof(GenericMessageAttribute), inherit: false);
-        name ??= namesArguments ? TypeNames.Of(typeof(T)) : typeof(T).Name;
-        ArgumentException.ThrowIfNullOrEmpty(name);
-        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true);
-        options.Messages.Add(InputCodec.Of(name, codec) with { FindFault = FindFault });
+        options.Messages.Add(MessageCodecs.Of(name, codec));
         return options;
-
-        string? FindFault()
-        {
-            if (typeof(T).IsAbstract)
-            {
-                return "a message must have exactly the registered type, so register each class that is sent";
-            }
-
-            return codec is CheckedJson<T> ? CheckedJson<T>.FindFault() : null;
-        }
     }
 
     /// <summary>Adds a reactor that is an actor: it gets a <see cref="ReactorTick"/>, and replies with a

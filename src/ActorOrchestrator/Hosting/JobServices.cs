@@ -1,3 +1,4 @@
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -13,6 +14,8 @@ internal static class JobServices
     {
         services.TryAddSingleton(typeof(IJobs<>), typeof(OnlyKind<>));
         services.TryAddKeyedSingleton(typeof(IJobs<>), KeyedService.AnyKey, typeof(NamedKind<>));
+        services.TryAddSingleton(typeof(IEntities<>), typeof(OnlyEntities<>));
+        services.TryAddKeyedSingleton(typeof(IEntities<>), KeyedService.AnyKey, typeof(NamedEntities<>));
         services.TryAddSingleton(provider => SchedulesOf(provider, orchestrator: null));
         services.TryAddKeyedSingleton(KeyedService.AnyKey, (provider, name) => SchedulesOf(provider, $"{name}"));
     }
@@ -32,4 +35,10 @@ internal static class JobServices
 
     internal sealed class NamedKind<TValue>(OrchestratorDirectory directory, [ServiceKey] object kind)
         : JobsOfKind<TValue>(directory.Senders, $"{kind}");
+
+    internal sealed class OnlyEntities<TState>(OrchestratorDirectory directory)
+        : EntityClient<TState>(directory.Senders, null);
+
+    internal sealed class NamedEntities<TState>(OrchestratorDirectory directory, [ServiceKey] object kind)
+        : EntityClient<TState>(directory.Senders, $"{kind}");
 }

@@ -95,7 +95,11 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     public void Start(ActorSystem system)
     {
         Address address = ((ExtendedActorSystem)system).Provider.DefaultAddress;
-        _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
+        _setting = (_setting ?? Make(_options())) with
+        {
+            ActorAddress = address.HasGlobalScope ? $"{address}" : null,
+            ActorSystem = system,
+        };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
         Sender = new MessageSender(

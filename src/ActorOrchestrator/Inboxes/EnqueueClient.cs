@@ -37,12 +37,16 @@ internal sealed class EnqueueClient(
         string seenName = retriedId is null
             ? InboxKeys.SeenName(message.Id, message.Stamp)
             : InboxKeys.SeenNameOfRetry(retriedId, message.Stamp);
+        seenName = InboxKeys.SeenNameAt(message.Entity, seenName);
         var part = new Part(message, options, revived, new TaskCompletionSource<bool>(continuations), cancel)
         {
             SeenName = seenName,
             SeenKey = layout.Inbox.Seen(message.To, seenName),
-            HasId = message.Reminder is null && (message.Id ?? retriedId) is not null,
+            HasId = message.Reminder is null && (message.IsCall || (message.Id ?? retriedId) is not null),
             PointerKey = message.Reminder is { } name ? layout.Inbox.ReminderPointer(message.To, name) : null,
+            FullKey = message.Entity is { } entity && revived is null
+                ? layout.Inbox.FullMarker(message.To.Kind, EntityHash.Of(entity))
+                : null,
         };
         Exception? refusal = Committer.Add(part);
         return refusal is null ? part.Done.Task.WaitAsync(cancel) : Task.FromException<bool>(refusal);
@@ -151,7 +155,17 @@ internal sealed class EnqueueClient(
         };
         if (part.ReadsGuards)
         {
-            request.Failure.Add([Op.Get(seen), Op.Get(new RangeRequest { Key = part.Tail!.SpecKey, KeysOnly = true })]);
+            request.Failure.Add(Op.Get(seen));
+            ByteString receiver = part.FullKey is null ? part.Tail!.SpecKey : ByteString.CopyFromUtf8(part.FullKey);
+            if (!receiver.IsEmpty)
+            {
+                request.Failure.Add(Op.Get(new RangeRequest { Key = receiver, KeysOnly = true }));
+            }
+        }
+
+        if (part.FullKey is not null)
+        {
+            request.Compare.Add(Guard.IsAbsent(part.FullKey));
         }
 
         var txn = new InboxTxn(layout.Inbox, request);
@@ -198,11 +212,18 @@ internal sealed class EnqueueClient(
         }
 
         // Release 0.3.0 deletes a job without its ids, and those do not count for a later job.
-        bool isSameJob = part.OnlyLooks
+        bool isSameJob = part.OnlyLooks || path.IsEntities
             || found.GetValueOrDefault(part.Tail!.SpecKey.ToStringUtf8())?.CreateRevision == part.Tail.SpecCreated;
         if (isSameJob && found.TryGetValue(part.SeenKey, out KeyValue? seen))
         {
             part.Done.TrySetResult(seen.Value.ToStringUtf8().EndsWith(part.Message.Stamp, StringComparison.Ordinal));
+            return;
+        }
+
+        if (part.FullKey is not null && found.ContainsKey(part.FullKey))
+        {
+            part.Done.TrySetException(new JobException(
+                "AO-JOB-0330", $"The inbox of {path.Kind}/{part.Message.Entity} has reached its limit (InboxLimit)."));
             return;
         }
 
@@ -247,10 +268,13 @@ internal sealed class EnqueueClient(
         public required bool HasId { get; init; }
 
         /// <summary>The entry for which its id is kept; null if it has no id.</summary>
-        public string? Entry => HasId ? InboxKeys.CommandName(Tail!.Segment, Message.Stamp) : null;
+        public string? Entry => HasId ? InboxKeys.CommandName(Message, Tail!.Segment) : null;
 
         /// <summary>The key that has the reminder's name; null for a command.</summary>
         public required string? PointerKey { get; init; }
+
+        /// <summary>See <see cref="InboxKeys.FullMarker"/>. Null unless it is a new command for an entity.</summary>
+        public required string? FullKey { get; init; }
 
         public string ContestedKey => PointerKey ?? Revived?.Key.ToStringUtf8() ?? SeenKey;
 

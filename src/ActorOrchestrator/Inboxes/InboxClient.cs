@@ -27,6 +27,10 @@ internal sealed class InboxClient(
 
     public InboxRepairClient Repairs { get; } = new(etcd, layout, time, encoder, sender);
 
+    public EnqueueClient Sender => sender;
+
+    public InboxKeys Keys => layout.Inbox;
+
     public static InboxClient Create(
         IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, OrchestratorOptions limits,
         TaskCreationOptions continuations)

@@ -20,10 +20,6 @@ internal sealed class InboxCommit(
     InboxContext context, IInboxOwner owner, JobAddress path, InboxChanges changes,
     Dictionary<string, string?> reminders)
 {
-    // The checkpoint or the witness, the head, and up to three for the entry that was delivered.
-    private const int OwnOperations = 6;
-    private const int OperationsPerMessage = 5;
-
     private readonly List<(JobAddress Path, InboxTail Tail)> _tails = [];
     private readonly List<(string Name, string? Entry)> _written = [];
     private List<string>? _closed;
@@ -61,12 +57,12 @@ internal sealed class InboxCommit(
 
     public IEnumerable<OutgoingMessage> Messages => changes.Messages;
 
-    private int Operations => changes.Writes.Length
-        + OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
+    private int Operations =>
+        InboxTxn.OperationsOf(changes.Writes.Length, changes.Messages.Length + changes.Cancelled.Length);
 
     // The bare acknowledgement of a command is the hot path, and its guards almost always hold. If it is applied twice,
     // the missing entry fails it, so it needs the witness only to find out why it has failed.
-    private bool NeedsWitness => _hasFailed || !IsBare || Delivery is { Entry.IsReminder: true };
+    private bool NeedsWitness => _hasFailed || !IsBare || changes.AppliesOnce || Delivery is { Entry.IsReminder: true };
 
     private bool IsBare => changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null;
 

@@ -93,8 +93,12 @@ internal sealed class InboxGate(
             }
 
             target.Allowance.Spend(weight);
-            _total.Spend(weight);
-            target.SegmentUse += weight;
+            if (!demand.Path.IsEntities)
+            {
+                _total.Spend(weight);
+                target.SegmentUse += weight;
+            }
+
             target.AddedReminders += demand.Reminders;
             _weightSinceSpaceCheck += weight;
             return null;
@@ -106,7 +110,7 @@ internal sealed class InboxGate(
     {
         lock (_lock)
         {
-            return TargetOf(path).SegmentUse >= SegmentWeight;
+            return !path.IsEntities && TargetOf(path).SegmentUse >= SegmentWeight;
         }
     }
 
@@ -167,7 +171,8 @@ internal sealed class InboxGate(
     private bool IsExempt(InboxDemand demand)
     {
         Target target = TargetOf(demand.Path);
-        return demand.Weight == 0 || demand.IsExempt(target.KeepsUp, target.Reminders + target.AddedReminders);
+        return demand.Weight == 0 || demand.Path.IsEntities
+            || demand.IsExempt(target.KeepsUp, target.Reminders + target.AddedReminders);
     }
 
     private string? WhyFull(InboxDemand demand, Target target)
@@ -175,7 +180,9 @@ internal sealed class InboxGate(
         (JobAddress path, int weight, long limit) = demand;
         if (!target.Allowance.HasRoom(weight, limit))
         {
-            return $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {Weights}";
+            return path.IsEntities
+                ? $"The entities of {path.Kind} have reached their limit of {limit} commands (BacklogLimit). {Weights}"
+                : $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {Weights}";
         }
 
         if (!_total.HasRoom(weight, totalLimit) && !IsExempt(demand))
@@ -245,7 +252,9 @@ internal sealed class InboxGate(
         // The saves of many jobs may wait for the same target.
         if (running is not { IsCompleted: false })
         {
-            target.Probe = running = ProbeAsync(demand.Path, target, needsCount);
+            target.Probe = running = demand.Path.IsEntities
+                ? ProbeEntitiesAsync(demand.Path, target, needsCount)
+                : ProbeAsync(demand.Path, target, needsCount);
         }
 
         await Join(running).ConfigureAwait(false);
@@ -273,6 +282,19 @@ internal sealed class InboxGate(
         {
             _total.OnCounted(WeightOf(counts.Responses), Now);
         }
+    }
+
+    private async Task ProbeEntitiesAsync(JobAddress path, Target target, bool needsCount)
+    {
+        ResponseOp[] counts = [];
+        if (needsCount)
+        {
+            RequestOp reminders = TxnParts.Count(layout.Inbox.Entries(path, InboxKeys.Reminders));
+            var read = new TxnRequest { Success = { Counts(path), reminders } };
+            counts = [.. (await store.TxnAsync(read).ConfigureAwait(false)).Responses];
+        }
+
+        OnProbed(target, InboxTail.OfEntities, counts);
     }
 
     private async Task ProbeAsync(JobAddress path, Target target, bool needsCount)

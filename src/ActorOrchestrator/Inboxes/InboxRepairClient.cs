@@ -87,8 +87,9 @@ internal sealed class InboxRepairClient(
     /// <summary>Deletes the entry with a key, whatever its state, or else all dead letters.</summary>
     public async Task<int> DiscardAsync(JobAddress path, string? key, CancellationToken cancel)
     {
-        // In this order, an entry that becomes a dead letter meanwhile is found too.
-        if (key is not null && await DiscardWaitingAsync(path, key, cancel).ConfigureAwait(false))
+        // In this order, an entry that becomes a dead letter meanwhile is found too. A partition does not
+        // notice that a waiting command is gone, and would still handle it.
+        if (key is not null && !path.IsEntities && await DiscardWaitingAsync(path, key, cancel).ConfigureAwait(false))
         {
             return 1;
         }
@@ -175,6 +176,11 @@ internal sealed class InboxRepairClient(
     /// <exception cref="JobException">There is no such job.</exception>
     private async Task<RangeResponse> ReadAsync(JobAddress path, RangeRequest range, CancellationToken cancel)
     {
+        if (path.IsEntities)
+        {
+            return await etcd.Kv.RangeAsync(range, Idempotent, cancel).ConfigureAwait(false);
+        }
+
         var request = new TxnRequest
         {
             Success = { TxnParts.Read(layout.ReceiverKey(path)), Op.Get(layout.Inbox.Cursors(path)), Op.Get(range) },

@@ -53,6 +53,10 @@ public sealed record InboxEntry(string Key, InboxEntryState State)
     /// <summary>The id that its sender gave it; null if it has none.</summary>
     public string? Id { get; init; }
 
+    /// <summary>The entity that it is for; null in the inbox of a job.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? EntityId { get; init; }
+
     /// <summary>The name of the reminder; null for a command.</summary>
     public string? Name { get; init; }
 

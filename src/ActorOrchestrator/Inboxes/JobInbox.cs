@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Inboxes;
@@ -27,6 +28,24 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
     private DateTimeOffset Now => context.Loop.Setting.Time.GetUtcNow();
 
     private string Kind => activation.Kind.Name;
+
+    /// <param name="entry">As <see cref="Redelivery.AfterFailure"/> has left it.</param>
+    public static void ReportFailure(JobTelemetry telemetry, string kind, string receiver, StoredMessage entry)
+    {
+        string what = $"{entry.Header?.Type ?? "The entry"} {entry.Header?.Id ?? entry.Stamp}";
+        string error = entry.Header?.Error ?? MessageHeader.Unreadable;
+        int attempt = entry.Header?.Attempts ?? 1;
+        if (Redelivery.IsDeadLetter(entry))
+        {
+            telemetry.CountCommand(kind, "dead_letter");
+            telemetry.DeadLettered("AO-JOB-0332", what, receiver, attempt, error);
+        }
+        else
+        {
+            telemetry.CountCommand(kind, "retried");
+            telemetry.DeliveryFailed("AO-JOB-0331", what, receiver, attempt, error);
+        }
+    }
 
     public void TakeCursors(IList<KeyValue> cursors, long specCreated, long revision) =>
         _view.TakeCursors(cursors, specCreated, revision);
@@ -285,7 +304,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             }
             else
             {
-                Report(open.Ticket, commit.Replacement, commit.IsEntryGone);
+                Report(commit.Replacement, commit.IsEntryGone);
                 Close();
             }
         }
@@ -294,7 +313,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
         _saver?.Settle(commit.Save, isWritten: true);
     }
 
-    private void Report(DeliveryTicket ticket, StoredMessage? replacement, bool isEntryGone)
+    private void Report(StoredMessage? replacement, bool isEntryGone)
     {
         if (replacement is null)
         {
@@ -307,18 +326,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             return; // The job has logged its failure, and there is nothing to retry.
         }
 
-        string what = $"{replacement.Header?.Type ?? "The entry"} {ticket.Id}";
-        string error = replacement.Header?.Error ?? MessageHeader.Unreadable;
-        if (Redelivery.IsDeadLetter(replacement))
-        {
-            context.Loop.Telemetry.CountCommand(Kind, "dead_letter");
-            context.Loop.Telemetry.DeadLettered("AO-JOB-0332", what, activation.Address, ticket.Attempt, error);
-        }
-        else
-        {
-            context.Loop.Telemetry.CountCommand(Kind, "retried");
-            context.Loop.Telemetry.DeliveryFailed("AO-JOB-0331", what, activation.Address, ticket.Attempt, error);
-        }
+        ReportFailure(context.Loop.Telemetry, Kind, activation.Address, replacement);
     }
 
     private void SetAlarm(DateTimeOffset? at)

@@ -407,7 +407,7 @@ public sealed class JobClient
     private static JobException Deleting(StoredJob job) =>
         new("AO-JOB-0304", $"{job.Path} is being deleted. Try again when it is gone.");
 
-    private static async Task<T> Guarded<T>(bool mayWrite, Func<Task<T>> call)
+    internal static async Task<T> Guarded<T>(bool mayWrite, Func<Task<T>> call)
     {
         try
         {

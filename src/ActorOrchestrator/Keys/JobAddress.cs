@@ -11,6 +11,9 @@ internal readonly record struct JobAddress
     private const int MaxIdLength = 256;
     private const char Separator = '/';
 
+    // No escaped id looks like this.
+    private const string AllEntities = "/%*";
+
     private JobAddress(string path) => Path = path;
 
     /// <summary>The receiver of a reply, which goes to a session.</summary>
@@ -21,6 +24,9 @@ internal readonly record struct JobAddress
     public string Path { get; }
 
     public bool IsJob => KindLength >= 0;
+
+    /// <summary>See <see cref="OfEntities"/>.</summary>
+    public bool IsEntities => Path.EndsWith(AllEntities, StringComparison.Ordinal);
 
     /// <summary>The kind of a job, or the name of a leader actor.</summary>
     public string Kind => IsJob ? Path[..KindLength] : Path;
@@ -47,6 +53,9 @@ internal readonly record struct JobAddress
         RequireName(id, "id of a job");
         return new JobAddress($"{IdText.Escape(kind)}{Separator}{IdText.Escape(id)}");
     }
+
+    /// <summary>The inbox that all entities of a kind share.</summary>
+    public static JobAddress OfEntities(string kind) => new(kind + AllEntities);
 
     public static JobAddress OfLeaderActor(string name) => new(name);
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -21,13 +20,7 @@ internal sealed class RunCommands(OrchestratorSetting setting, int unsent, long 
 
     public void Add(string kind, string jobId, object command)
     {
-        var path = JobAddress.Of(kind, jobId);
-        if (ChangeEncoder.RefusalOfKind(kind, setting.Options.Jobs) is { } refusal)
-        {
-            throw refusal;
-        }
-
-        Envelope packed = setting.Envelopes.Pack(path, command);
+        Envelope packed = setting.Envelopes.Pack(ChangeEncoder.KindOf(kind, setting.Options.Jobs), jobId, command);
 
         // The encoder knows the limits of a command.
         _ = setting.Encoder.Command(packed, id: null, setting.Time.GetUtcNow(), span: null);

@@ -16,7 +16,7 @@ internal static class Actors
     public static IEnumerable<string> Violations(Type actor, IEnumerable<SourceFile> sources)
     {
         // What several actors have in common is an actor too, but nobody makes one.
-        if (actor is { IsAbstract: true, IsVisible: false })
+        if (actor is { IsAbstract: true, IsVisible: false } || actor == typeof(EntityActor<>))
         {
             yield break;
         }
@@ -31,6 +31,7 @@ internal static class Actors
 
         // The orchestrator makes an application's actors from the container.
         bool isAdded = sources.Any(source => source.Says($"AddJobs<{actor.Name},")
+            || source.Says($"AddEntities<{actor.Name},")
             || source.Says($"AddSingleton<{actor.Name}>") || source.Says($"AddReactorActor<{actor.Name}>"));
         if (props != 1 && !(props == 0 && isAdded))
         {

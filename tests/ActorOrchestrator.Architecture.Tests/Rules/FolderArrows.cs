@@ -13,7 +13,7 @@ internal static partial class FolderArrows
     private static readonly ImmutableArray<string> Order =
     [
         "Runtime", "Keys", "Campaign", "Reactors", "Commits", "Activations", "Inboxes", "Messaging", "Jobs",
-        "Schedules", "Monitoring", "Configuration", "Hosting",
+        "Schedules", "Entities", "Monitoring", "Configuration", "Hosting",
     ];
 
     // Every subject sees the context, so a use from there would show these to all.

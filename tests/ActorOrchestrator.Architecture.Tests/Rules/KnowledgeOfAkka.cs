@@ -84,7 +84,7 @@ internal static partial class KnowledgeOfAkka
     // The folders that talk to etcd in packages with actors, and three older files that lie in pure folders.
     [GeneratedRegex(
         @"^src/ActorOrchestrator(/(Campaign|Commits|Activations|Inboxes|Messaging|Jobs|Schedules|Monitoring|Hosting)/"
-            + @"|/Context/(?!Options/)|/Reactors/(\w+/|ReactorService|ReactorInstance|Watchdog)"
+            + @"|/Entities/|/Context/(?!Options/)|/Reactors/(\w+/|ReactorService|ReactorInstance|Watchdog)"
             + @"|\.(DataMigration|ChangeCapture)/Commands/"
             + @"|\.Cluster/(Discovering|Downing|Forming|Leasing|Owning)/"
             + @"|/Keys/Snapshots/Snapshot\.Client\.cs|\.Cluster/SharedClient\.cs"

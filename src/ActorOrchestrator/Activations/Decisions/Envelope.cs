@@ -14,6 +14,9 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
 
     public string? TraceState { get; init; }
 
+    /// <summary>The id of the receiver, if that is an entity.</summary>
+    public string? Entity { get; init; }
+
     /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
     public string? Outcome { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text;
 using ActorOrchestrator.Context.Options;
@@ -20,6 +21,8 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     private readonly Dictionary<Type, InputCodec> _byType =
         codecs.DistinctBy(codec => codec.Type).ToDictionary(codec => codec.Type);
 
+    private readonly ConcurrentDictionary<Type, InputCodec> _defaults = [];
+
     /// <summary>Adds the sender's trace, if it has one.</summary>
     public static Envelope Traced(Envelope envelope, Activity? span) => span is { IdFormat: ActivityIdFormat.W3C }
         ? envelope with
@@ -34,10 +37,34 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     {
         if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
         {
+            string name = TypeNames.Of(message.GetType());
             throw new JobException(
-                "AO-JOB-0320", $"{Name()} is not registered. Call o.AddMessage<{Name()}>() in every process.");
+                "AO-JOB-0320", $"{name} is not registered. Call o.AddMessage<{name}>() in every process.");
         }
 
+        return Pack(to, message, codec);
+    }
+
+    /// <summary>Packs a command for a job or an entity. An entity's handlers name their types, so those need no
+    /// registration.</summary>
+    /// <exception cref="JobException">It cannot travel.</exception>
+    public Envelope Pack(JobKind kind, string id, object command)
+    {
+        if (kind.Entities is null)
+        {
+            return Pack(JobAddress.Of(kind.Name, id), command);
+        }
+
+        JobAddress.RequireName(id, "id of an entity");
+        return Pack(JobAddress.OfEntities(kind.Name), command, CodecOf(command.GetType())) with { Entity = id };
+    }
+
+    /// <summary>The registered codec, or else the default.</summary>
+    public InputCodec CodecOf(Type type) =>
+        _byType.GetValueOrDefault(type) ?? _defaults.GetOrAdd(type, MessageCodecs.DefaultOf);
+
+    public static Envelope Pack(JobAddress to, object message, InputCodec codec)
+    {
         var body = new ArrayBufferWriter<byte>();
         try
         {

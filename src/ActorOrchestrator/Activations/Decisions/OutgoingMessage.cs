@@ -16,4 +16,10 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     public string? Reminder { get; init; }
 
     public DateTimeOffset DueAt { get; init; }
+
+    /// <summary>The id of the receiver, if that is an entity.</summary>
+    public string? Entity { get; init; }
+
+    /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
+    public bool IsCall { get; init; }
 }

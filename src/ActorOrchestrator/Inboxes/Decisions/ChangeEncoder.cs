@@ -19,6 +19,10 @@ internal static class ChangeEncoder
             : new JobException(
                 "AO-JOB-0301", $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
 
+    /// <exception cref="JobException">The process has not added the kind.</exception>
+    public static JobKind KindOf(string kind, List<JobKind> kinds) =>
+        kinds.Find(added => added.Name.Equals(kind, StringComparison.Ordinal)) ?? throw RefusalOfKind(kind, kinds)!;
+
     /// <exception cref="JobException">The save has too many messages.</exception>
     private static void RequireCount(JobChanges changes, JobAddress path)
     {
@@ -42,7 +46,7 @@ internal static class ChangeEncoder
         DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
         if (changes.Commands.Count + changes.Reminders.Count == 0)
         {
-            return new InboxChanges(ticket, [], []) { Writes = changes.Writes };
+            return new InboxChanges(ticket, [], []) { Writes = changes.Writes, AppliesOnce = changes.AppliesOnce };
         }
 
         RequireCount(changes, path);
@@ -50,12 +54,8 @@ internal static class ChangeEncoder
         List<string> cancelled = [];
         foreach ((string kind, string jobId, object command) in changes.Commands)
         {
-            if (RefusalOfKind(kind, kinds) is { } refusal)
-            {
-                throw refusal;
-            }
-
-            Envelope packed = command as Envelope ?? envelopes.Pack(JobAddress.Of(kind, jobId), command);
+            JobKind receiver = KindOf(kind, kinds);
+            Envelope packed = command as Envelope ?? envelopes.Pack(receiver, jobId, command);
             messages.Add(encoder.Command(packed, id: null, now, Activity.Current));
         }
 

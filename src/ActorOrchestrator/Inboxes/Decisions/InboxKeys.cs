@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Keys;
 
@@ -20,6 +21,10 @@ internal sealed class InboxKeys(string root)
     /// <summary>Has the entries of all jobs, and nothing else.</summary>
     public KeyPrefix All { get; } = KeyPrefix.Own($"{root}inbox");
 
+    /// <summary>Has all keys of entities but their commands' ids. Only the owner of a partition watches its entries.
+    /// </summary>
+    public string Entities { get; } = $"{root}entity/";
+
     public string CursorsPrefix => $"{root}cursor/";
 
     /// <summary>See <c>StoreQuota</c>.</summary>
@@ -33,11 +38,19 @@ internal sealed class InboxKeys(string root)
     /// <summary>No escaped id begins like the name for a message without one, or has a slash.</summary>
     public static string SeenName(string? id, string stamp) => id is null ? $"%-{stamp}" : IdText.Escape(id);
 
+    /// <summary>The entities of a kind share an inbox, but each has its own ids.</summary>
+    public static string SeenNameAt(string? entity, string name) =>
+        entity is null ? name : $"{IdText.Escape(entity)}/{name}";
+
     /// <summary>For a dead letter that is retried. It lies below the key of its id, which stays while it exists.
     /// </summary>
     public static string SeenNameOfRetry(string id, string stamp) => $"{IdText.Escape(id)}/{stamp}";
 
     public static string CommandName(long segment, string stamp) => $"{Commands}{Hex(segment)}/{stamp}";
+
+    /// <summary>An entity's hash takes the place of the segment, so each partition is a range of keys.</summary>
+    public static string CommandName(OutgoingMessage command, long segment) =>
+        CommandName(command.Entity is { } entity ? EntityHash.Of(entity) : segment, command.Stamp);
 
     public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
         $"{Reminders}{Hex(dueAt.UtcTicks)}/{stamp}";
@@ -69,12 +82,17 @@ internal sealed class InboxKeys(string root)
             ? weight
             : 1;
 
-    public string Entry(string path, string name) => $"{All.Text}{path}/{name}";
+    public string Entry(string path, string name) => $"{RootOf(path)}inbox/{path}/{name}";
 
-    /// <summary>The job and the entry's name of a key below <see cref="All"/>; null if it is no entry.</summary>
+    /// <summary>The job and the entry's name of a key of an inbox; null if it is no entry.</summary>
     public (string Path, string Name)? Parse(string key)
     {
         int start = All.Text.Length;
+        if (key.StartsWith(Entities, StringComparison.Ordinal))
+        {
+            start += Entities.Length - root.Length;
+        }
+
         int afterKind = key.IndexOf('/', start);
         int afterId = afterKind < 0 ? -1 : key.IndexOf('/', afterKind + 1);
         return afterId < 0 ? null : (key[start..afterId], key[(afterId + 1)..]);
@@ -109,6 +127,16 @@ internal sealed class InboxKeys(string root)
     /// <param name="name">See <see cref="SeenName"/>.</param>
     public string Seen(string path, string name) => $"{root}seen/{path}/{name}";
 
+    /// <summary>The prefix of the replies to all calls of the process that has made a stamp.</summary>
+    public string RepliesTo(string stamp) => $"{Entities}reply/{(stamp.Length >= 24 ? stamp[16..24] : "")}/";
+
+    /// <summary>Has an entity's reply for as long as the id of its call is remembered.</summary>
+    public string Reply(string stamp) => RepliesTo(stamp) + stamp;
+
+    /// <summary>Exists while the inbox of one entity is full. Its partition writes it, so senders need not count.
+    /// </summary>
+    public string FullMarker(string kind, long hash) => $"{Entities}full/{kind}/{Hex(hash)}";
+
     /// <summary>See <see cref="RememberedId"/>. Another format would get another folder.</summary>
     public string ExpiryRecord(long unixSeconds, string name) => $"{root}expiry/{Hex(unixSeconds)}/{name}";
 
@@ -118,12 +146,12 @@ internal sealed class InboxKeys(string root)
     /// <summary>Exists beside a large entry, because etcd can count keys but cannot add up their sizes. Null for an
     /// entry of weight 1.</summary>
     public string? WeightMarker(string path, string name) =>
-        WeightOf(name) is > 1 and var weight ? $"{WeightPrefix(weight)}{path}/{StampOf(name)}" : null;
+        WeightOf(name) is > 1 and var weight ? $"{WeightPrefix(RootOf(path), weight)}{path}/{StampOf(name)}" : null;
 
     /// <param name="weight">One of <see cref="LargeWeights"/>.</param>
     /// <param name="path">Null for all jobs.</param>
     public KeyRange WeightMarkers(int weight, string? path) =>
-        KeyRange.Prefix(path is null ? WeightPrefix(weight) : $"{WeightPrefix(weight)}{path}/");
+        KeyRange.Prefix(path is null ? WeightPrefix(root, weight) : $"{WeightPrefix(RootOf(path), weight)}{path}/");
 
     /// <summary>All keys of a job's inbox, beginning with its entries, but not <see cref="Committed"/>, which belongs
     /// to its claim.</summary>
@@ -135,5 +163,8 @@ internal sealed class InboxKeys(string root)
 
     private static string Hex(long number) => number.ToString("x16", CultureInfo.InvariantCulture);
 
-    private string WeightPrefix(int weight) => string.Create(CultureInfo.InvariantCulture, $"{root}weight/{weight}/");
+    private static string WeightPrefix(string parent, int weight) =>
+        string.Create(CultureInfo.InvariantCulture, $"{parent}weight/{weight}/");
+
+    private string RootOf(string path) => JobAddress.FromPath(path).IsEntities ? Entities : root;
 }

@@ -9,8 +9,16 @@ namespace ActorOrchestrator.Inboxes;
 /// the next attempt knows what to expect. Pure.</summary>
 internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
 {
+    // The checkpoint or the witness, the head, and up to three for the entry that was delivered.
+    private const int OwnOperations = 6;
+    private const int OperationsPerMessage = 5;
+
     /// <summary>The entry that stays although its reminder is set again or cancelled; null if none does.</summary>
     public string? Detached { get; init; }
+
+    /// <summary>The most operations that a save can need.</summary>
+    public static int OperationsOf(int writes, int messages) =>
+        writes + OwnOperations + (OperationsPerMessage * messages);
 
     /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
     /// <param name="tail">As it was read.</param>
@@ -31,6 +39,11 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
     /// <param name="closesSegment">Whether later commits go to the next segment.</param>
     public void RequireTail(InboxTail tail, bool closesSegment)
     {
+        if (ReferenceEquals(tail, InboxTail.OfEntities))
+        {
+            return;
+        }
+
         var spec = KeyRange.Single(tail.SpecKey);
         var key = KeyRange.Single(tail.Key);
         request.Compare.Add(Guard.ModRevision(spec).EqualTo(tail.SpecModified));
@@ -56,7 +69,7 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
     /// <param name="message">A command.</param>
     /// <param name="segment">Guarded by <see cref="RequireTail"/>.</param>
     public void AddCommand(OutgoingMessage message, long segment) =>
-        Add(message, InboxKeys.CommandName(segment, message.Stamp));
+        Add(message, InboxKeys.CommandName(message, segment));
 
     /// <param name="message">A reminder.</param>
     /// <param name="replaced">The entry that has its name so far; null if none has.</param>
@@ -135,6 +148,11 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
 /// <param name="Segment">The version of that key.</param>
 internal sealed record InboxTail(ByteString SpecKey, long SpecCreated, ByteString Key, long Segment)
 {
+    /// <summary>An entity need not exist, and its partition reads all its commands, so there is nothing to require.
+    /// </summary>
+    public static InboxTail OfEntities { get; } =
+        new(ByteString.Empty, 0, ByteString.Empty, 0) { SpecModified = 0, IsDeleted = false };
+
     public required long SpecModified { get; init; }
 
     /// <summary>Whether the job is being deleted, and would never handle a new entry.</summary>

@@ -19,8 +19,10 @@ internal sealed class MessageEncoder(int sender)
     /// <param name="id">Null if the sender gave none.</param>
     /// <param name="now">The sender's time.</param>
     /// <param name="span">The sender's trace; null if it has none.</param>
+    /// <param name="callers">See <see cref="MessageHeader.Callers"/>.</param>
     /// <exception cref="JobException">It exceeds a limit.</exception>
-    public OutgoingMessage Command(Envelope message, string? id, DateTimeOffset now, Activity? span)
+    public OutgoingMessage Command(
+        Envelope message, string? id, DateTimeOffset now, Activity? span, IReadOnlyList<string>? callers = null)
     {
         if (id is not null)
         {
@@ -31,6 +33,8 @@ internal sealed class MessageEncoder(int sender)
         return Encode(message, new MessageHeader(MessageHeader.Format, message.Type, now)
         {
             Id = id,
+            Entity = message.Entity,
+            Callers = callers,
             Trace = message.Trace,
             TraceState = message.TraceState,
         });
@@ -41,8 +45,12 @@ internal sealed class MessageEncoder(int sender)
     public OutgoingMessage Reminder(Envelope message, string name, DateTimeOffset dueAt, DateTimeOffset now)
     {
         JobAddress.RequireName(name, "name of a reminder");
-        return Encode(
-            message, new MessageHeader(MessageHeader.Format, message.Type, now) { Reminder = name, DueAt = dueAt });
+        return Encode(message, new MessageHeader(MessageHeader.Format, message.Type, now)
+        {
+            Entity = message.Entity,
+            Reminder = name,
+            DueAt = dueAt,
+        });
     }
 
     /// <summary>A dead letter as the newest entry. A reminder stays one, so that it can still be cancelled. An entry
@@ -60,7 +68,9 @@ internal sealed class MessageEncoder(int sender)
         ByteString value = StoredMessage.Encode(header with { IsSaved = false }, dead.Body);
         return new OutgoingMessage(path, stamp, value, weight)
         {
-            Reminder = header.IsDetached ? null : header.Reminder,
+            // The reminder of an entity is a command once it is due.
+            Entity = header.Entity,
+            Reminder = header.IsDetached || path.IsEntities ? null : header.Reminder,
             DueAt = header.DueAt ?? default,
         };
     }
@@ -81,6 +91,8 @@ internal sealed class MessageEncoder(int sender)
             message.To, NextStamp(header.StoredAt, weight), StoredMessage.Encode(header, message.Body), weight)
         {
             Id = header.Id,
+            Entity = header.Entity,
+            IsCall = header.Callers is not null,
             Reminder = header.Reminder,
             DueAt = header.DueAt ?? default,
         };

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
@@ -57,6 +58,11 @@ internal sealed record RememberedId(
 
         // A record also lists the attempts that were refused, whose keys belong to other commands.
         var ifOwn = new TxnRequest { Compare = { Guard.Value(key).EqualTo(Entry) }, Success = { Op.Delete(key) } };
+        if (JobAddress.FromPath(Job).IsEntities)
+        {
+            ifOwn.Success.Add(Op.Delete(keys.Reply(InboxKeys.StampOf(Entry))));
+        }
+
         return Op.Txn(new TxnRequest
         {
             Compare =

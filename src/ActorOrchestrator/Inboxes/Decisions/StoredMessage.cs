@@ -65,6 +65,7 @@ internal sealed class StoredMessage(string name, ByteString value)
         Type = Header?.Type ?? "",
         Body = System.Text.Encoding.UTF8.GetString(Body),
         Id = Header?.Id,
+        EntityId = Header?.Entity,
         Name = Header?.Reminder,
         StoredAt = Header?.StoredAt,
         DueAt = Header?.DueAt,
@@ -101,6 +102,12 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
 
     /// <summary>As the sender gave it. A dead letter that is retried keeps its generated one here.</summary>
     public string? Id { get; init; }
+
+    /// <summary>The id of the receiver, if that is an entity.</summary>
+    public string? Entity { get; init; }
+
+    /// <summary>Null unless it is a call. Has the entities whose handlers wait for the reply.</summary>
+    public IReadOnlyList<string>? Callers { get; init; }
 
     public string? Reminder { get; init; }
 

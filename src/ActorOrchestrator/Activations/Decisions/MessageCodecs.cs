@@ -1,0 +1,30 @@
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Keys.Json;
+
+namespace ActorOrchestrator.Activations;
+
+/// <summary>The default name and codec of a message type.</summary>
+internal static class MessageCodecs
+{
+    public static InputCodec Of<T>(string? name, ICodec<T>? codec)
+    {
+        bool namesArguments = typeof(T).IsDefined(typeof(GenericMessageAttribute), inherit: false);
+        name ??= namesArguments ? TypeNames.Of(typeof(T)) : typeof(T).Name;
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true);
+        return InputCodec.Of(name, codec) with { FindFault = FindFault };
+
+        string? FindFault()
+        {
+            if (typeof(T).IsAbstract)
+            {
+                return "a message must have exactly the registered type, so register each class that is sent";
+            }
+
+            return codec is CheckedJson<T> ? CheckedJson<T>.FindFault() : null;
+        }
+    }
+
+    public static InputCodec DefaultOf(Type type) =>
+        (InputCodec)typeof(MessageCodecs).GetMethod(nameof(Of))!.MakeGenericMethod(type).Invoke(null, [null, null])!;
+}

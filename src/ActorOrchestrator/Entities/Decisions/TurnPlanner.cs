@@ -1,0 +1,170 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Inboxes;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Entities;
+
+/// <summary>Turns the end of a handler into writes. Pure.</summary>
+internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions retries)
+{
+    // With the largest state and reply, a turn then still fits beside the other parts of a request.
+    private const int MaxMessageBytes = 192 * 1024;
+
+    /// <exception cref="JobException">The turn exceeds a limit.</exception>
+    public TurnChanges Succeed(Turn turn)
+    {
+        var changes = new TurnChanges(turn) { Commands = turn.Commands };
+        ImmutableSortedDictionary<string, ReminderPointer> reminders = turn.Before.Reminders;
+        if (turn.Entry.Header!.Reminder is { } delivered)
+        {
+            reminders = reminders.Remove(delivered);
+        }
+
+        foreach ((string name, OutgoingMessage? reminder) in turn.Reminders)
+        {
+            if (reminders.TryGetValue(name, out ReminderPointer? old))
+            {
+                Remove(changes, old.Entry);
+                reminders = reminders.Remove(name);
+            }
+
+            if (reminder is not null)
+            {
+                string entry = Schedule(changes, reminder.DueAt, reminder.Stamp, reminder.Value);
+                reminders = reminders.Add(name, new ReminderPointer(reminder.Stamp, entry));
+            }
+        }
+
+        RequireLimits(turn, reminders.Count);
+        Store(changes, new EntityRecord(turn.State, reminders));
+        Acknowledge(changes, turn.Reply);
+        return changes;
+    }
+
+    public TurnChanges Skip(Turn turn)
+    {
+        var changes = new TurnChanges(turn);
+        Acknowledge(changes, ByteString.Empty);
+        return changes;
+    }
+
+    public TurnChanges Fail(Turn turn, Exception fault, DateTimeOffset now)
+    {
+        var changes = new TurnChanges(turn);
+        StoredMessage entry = turn.Entry;
+        if (entry.Header is { Callers: not null })
+        {
+            Acknowledge(changes, StoredReply.OfFailure(fault));
+            return changes;
+        }
+
+        string error = $"{fault.GetType().Name}: {fault.Message}";
+        StoredMessage next = Redelivery.AfterFailure(entry, error, fault is PermanentFailureException, retries, now);
+        changes.Failed = next;
+        string location = next.Name;
+        if (Redelivery.IsDeadLetter(next))
+        {
+            changes.Writes[EntryKey(entry.Name)] = null;
+            changes.Writes[EntryKey(next.Name)] = next.Value;
+        }
+        else if (next.Header!.Reminder is null)
+        {
+            changes.Writes[EntryKey(next.Name)] = next.Value;
+            changes.KeepsPlace = true;
+        }
+        else
+        {
+            // A reminder waits for its retry outside the inbox, because a later command may cancel it.
+            Remove(changes, entry.Name);
+            location = Schedule(changes, next.NotBefore, next.Stamp, next.Value);
+        }
+
+        EntityRecord record = turn.Before;
+        if (entry.Header?.Reminder is { } name && record.Reminders.TryGetValue(name, out ReminderPointer? pointer))
+        {
+            ReminderPointer moved = pointer with { Entry = location };
+            Store(changes, record with { Reminders = record.Reminders.SetItem(name, moved) });
+        }
+
+        return changes;
+    }
+
+    private static void RequireLimits(Turn turn, int reminders)
+    {
+        const int Max = ChangeEncoder.MaxMessages;
+        int count = turn.Commands.Count + turn.Reminders.Count;
+        long bytes = turn.Commands.Sum(command => (long)command.Body.Length)
+            + turn.Reminders.Values.Sum(reminder => (long?)reminder?.Value.Length ?? 0);
+        if (count > Max || bytes > MaxMessageBytes || reminders > Max)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"The handler has sent, set or cancelled {count} commands and reminders with {bytes} bytes, and leaves "
+                + $"{reminders} reminders. Allowed: {Max} with {MaxMessageBytes} bytes, and {Max} reminders.");
+        }
+    }
+
+    private string EntryKey(string name) => keys.Inbox.Entry(keys.Address, name);
+
+    private string Schedule(TurnChanges changes, DateTimeOffset dueAt, string stamp, ByteString value)
+    {
+        string name = InboxKeys.ReminderName(dueAt, stamp);
+        changes.Writes[keys.Reminder(partition, name)] = value;
+        changes.DueAt = changes.DueAt < dueAt ? changes.DueAt : dueAt;
+        return name;
+    }
+
+    private void Store(TurnChanges changes, EntityRecord record)
+    {
+        changes.After = record;
+        if (record != changes.Turn.Before)
+        {
+            changes.Writes[keys.Record(changes.Turn.Entity)] = record.Encode();
+        }
+    }
+
+    private void Acknowledge(TurnChanges changes, ByteString reply)
+    {
+        StoredMessage entry = changes.Turn.Entry;
+        Remove(changes, entry.Name);
+        if (entry.Header is { Callers: not null })
+        {
+            changes.Writes[keys.Inbox.Reply(entry.Stamp)] = reply;
+        }
+    }
+
+    private void Remove(TurnChanges changes, string name)
+    {
+        bool isWaitingReminder = name.StartsWith(InboxKeys.Reminders, StringComparison.Ordinal);
+        changes.Writes[isWaitingReminder ? keys.Reminder(partition, name) : EntryKey(name)] = null;
+        if (keys.Inbox.WeightMarker(keys.Address, name) is { } marker)
+        {
+            changes.Writes[marker] = null;
+        }
+    }
+}
+
+/// <summary>What is committed for one turn, together or not at all.</summary>
+internal sealed class TurnChanges(Turn turn)
+{
+    public Turn Turn => turn;
+
+    public EntityRecord After { get; set; } = turn.Before;
+
+    /// <summary>By key. Null deletes it.</summary>
+    public Dictionary<string, ByteString?> Writes { get; } = new(StringComparer.Ordinal);
+
+    public IReadOnlyList<Envelope> Commands { get; init; } = [];
+
+    /// <summary>The time of the earliest reminder that it stores.</summary>
+    public DateTimeOffset? DueAt { get; set; }
+
+    /// <summary>What the entry has become, if it is retried or a dead letter.</summary>
+    public StoredMessage? Failed { get; set; }
+
+    /// <summary>Whether <see cref="Failed"/> stays the entity's first command.</summary>
+    public bool KeepsPlace { get; set; }
+
+    /// <summary>Set after a shared commit was refused, to find out whose commands are the cause.</summary>
+    public bool CommitsAlone { get; set; }
+}

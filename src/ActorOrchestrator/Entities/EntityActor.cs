@@ -1,0 +1,97 @@
+using ActorOrchestrator.Entities;
+using Akka.Actor;
+
+namespace ActorOrchestrator;
+
+/// <summary>A durable actor for each id. When a handler returns, its state, reply, commands and reminders are committed
+/// together. If it throws, none of them is.</summary>
+/// <remarks>A handler can run again after a crash, so its effects on other systems must be idempotent.</remarks>
+/// <typeparam name="TState">What is stored for each entity.</typeparam>
+public abstract class EntityActor<TState> : ReceiveActor
+{
+    private readonly EntityBehavior<TState> _behavior;
+
+    /// <summary>Creates the actor of an entity.</summary>
+    /// <param name="initial">The state of an entity that does not exist.</param>
+    /// <exception cref="InvalidOperationException">The actor was not started by <c>AddEntities</c>.</exception>
+    protected EntityActor(TState initial)
+    {
+        _behavior = Context.Props.Arguments is [EntityBehavior<TState> behavior]
+            ? behavior
+            : throw new InvalidOperationException($"Register {GetType().Name} with o.AddEntities, which starts it.");
+        _behavior.SetInitial(initial);
+    }
+
+    /// <summary>The entity's id.</summary>
+    protected string Id => _behavior.Id;
+
+    /// <summary>The orchestrator's clock, by which reminders become due.</summary>
+    protected TimeProvider Time => _behavior.Setting.Time;
+
+    /// <summary>Fires when the result of the running handler can no longer be committed.</summary>
+    protected CancellationToken CancellationToken => _behavior.Abandoned;
+
+    /// <summary>The state, which a handler may replace or change in place.</summary>
+    /// <exception cref="InvalidOperationException">No handler is running.</exception>
+    protected TState State { get => _behavior.State; set => _behavior.State = value; }
+
+    /// <summary>Handles a command and replies. The handler may run before the previous one is committed.</summary>
+    protected void Command<TCommand, TReply>(Func<TCommand, TReply> handler) =>
+        _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: false);
+
+    /// <summary>Handles a command and replies. The handler sees only committed state.</summary>
+    protected void Command<TCommand, TReply>(Func<TCommand, Task<TReply>> handler) =>
+        _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: true);
+
+    /// <summary>Handles a command. The handler may run before the previous one is committed.</summary>
+    protected void Command<TCommand>(Action<TCommand> handler) => Command<TCommand, string?>(command =>
+    {
+        handler(command);
+        return default(string);
+    });
+
+    /// <summary>Handles a command. The handler sees only committed state.</summary>
+    protected void Command<TCommand>(Func<TCommand, Task> handler) => Command<TCommand, string?>(async command =>
+    {
+        await handler(command).ConfigureAwait(false);
+        return null;
+    });
+
+    /// <summary>Sends a command to an entity or a job, exactly once if this handler is committed.</summary>
+    /// <exception cref="JobException">This process has not added the kind, or the command cannot be encoded.
+    /// </exception>
+    protected void Send(string kind, string id, object command) => _behavior.Send(kind, id, command);
+
+    /// <summary>Sets a reminder in place of one with the same name. An entity can have 20.</summary>
+    /// <param name="name">1 to 256 characters.</param>
+    /// <param name="command">Goes to its handler, also if the entity is passive then.</param>
+    /// <param name="dueAt">It is never delivered before this time.</param>
+    protected void Schedule(string name, object command, DateTimeOffset dueAt) =>
+        _behavior.Schedule(name, command, dueAt);
+
+    /// <summary>Cancels a reminder, if it exists.</summary>
+    protected void CancelReminder(string name) => _behavior.CancelReminder(name);
+
+    /// <summary>Removes the state and the reminders. Later commands find the initial state.</summary>
+    protected void Delete() => _behavior.Delete();
+
+    /// <inheritdoc/>
+    protected sealed override bool AroundReceive(Receive receive, object message)
+    {
+        if (message is not TurnRequest request)
+        {
+            return base.AroundReceive(receive, message);
+        }
+
+        if (_behavior.IsAsynchronous(request.Turn))
+        {
+            RunTask(() => request.RunAsync(_behavior.HandleAsync));
+        }
+        else
+        {
+            _ = request.RunAsync(_behavior.HandleAsync);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,145 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Entities;
+
+/// <summary>The handlers of one active entity, and what they may do. It runs one turn at a time.</summary>
+/// <remarks>Each turn decodes the state anew. So nothing is left of a turn that has failed or was not committed, even
+/// if it has changed the state in place.</remarks>
+internal sealed class EntityBehavior<TState>(
+    OrchestratorSetting setting, string kind, string id, ICodec<TState> codec, CancellationToken abandoned)
+{
+    private readonly Dictionary<string, Handler> _handlers = new(StringComparer.Ordinal);
+    private ByteString _initial = ByteString.Empty;
+    private TState _state = default!;
+
+    public OrchestratorSetting Setting => setting;
+
+    public string Kind => kind;
+
+    public string Id => id;
+
+    public CancellationToken Abandoned => abandoned;
+
+    public TState State
+    {
+        get
+        {
+            RequireTurn();
+            return _state;
+        }
+
+        set
+        {
+            RequireTurn();
+            _state = value ?? throw new ArgumentNullException(nameof(value), "Call Delete() to remove the state.");
+        }
+    }
+
+    public void SetInitial(TState state)
+    {
+        ArgumentNullException.ThrowIfNull(state);
+        _initial = codec.Encode(state);
+    }
+
+    public void Add<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handle, bool isAsynchronous)
+    {
+        InputCodec commands = setting.Envelopes.CodecOf(typeof(TCommand));
+        if (typeof(TCommand).IsAbstract || !_handlers.TryAdd(commands.Name, new Handler(isAsynchronous, RunAsync)))
+        {
+            throw new ArgumentException(
+                $"{commands.Name} is abstract, or has a handler already. A handler is for exactly one class, and two "
+                + "classes with the same name need o.AddMessage<T>(\"another name\").",
+                nameof(handle));
+        }
+
+        async ValueTask RunAsync(Turn turn)
+        {
+            TReply reply = await handle((TCommand)commands.Read(turn.Entry.Body.ToArray())).ConfigureAwait(false);
+            if (turn.Entry.Header!.Callers is not null)
+            {
+                turn.Reply = StoredReply.Of(reply, setting.Envelopes);
+            }
+        }
+    }
+
+    public bool IsAsynchronous(Turn turn) =>
+        _handlers.GetValueOrDefault(turn.Entry.Header!.Type) is { IsAsynchronous: true };
+
+    /// <inheritdoc cref="IEntityInstance.HandleAsync"/>
+    public async Task<TurnResult> HandleAsync(Turn turn)
+    {
+        string type = turn.Entry.Header!.Type;
+        Handler handler = _handlers.GetValueOrDefault(type)
+            ?? throw new JobException("AO-JOB-0320", $"The entities of {kind} have no handler for {type}.");
+        if (handler.IsAsynchronous && !turn.FollowsCommit)
+        {
+            return TurnResult.NeedsCommit;
+        }
+
+        abandoned.ThrowIfCancellationRequested();
+        _state = StoredValues.Read(codec, turn.State ?? _initial, "state");
+        if (turn.State is { } stored && (codec as CheckedJson<TState>)?.FindUnreportedRename(stored.Span) is { } rename)
+        {
+            setting.Telemetry.Jobs.MemberDefaulted("AO-JOB-0303", "state", JobAddress.Of(kind, id), rename.ToString());
+        }
+
+        var running = new RunningTurn(this, $"{setting.Root}{kind}/{id}", turn);
+        RunningTurn.Current = running;
+        try
+        {
+            await handler.RunAsync(turn).ConfigureAwait(false);
+        }
+        finally
+        {
+            running.HasEnded = true;
+        }
+
+        ByteString state = StoredValues.Merge(codec, turn.State, codec.Encode(_state));
+        StoredValues.RequireCheckpointSize(id, state);
+        if (turn.State is not null || state != _initial)
+        {
+            turn.State = state;
+        }
+
+        return TurnResult.Handled;
+    }
+
+    public void Send(string receiverKind, string receiverId, object command) =>
+        RequireTurn().Commands.Add(Pack(receiverKind, receiverId, command));
+
+    public void Schedule(string name, object command, DateTimeOffset dueAt) => RequireTurn().Reminders[name] =
+        setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow());
+
+    public void CancelReminder(string name) => RequireTurn().Reminders[name] = null;
+
+    public void Delete()
+    {
+        Turn turn = RequireTurn();
+        turn.State = null;
+        _state = codec.Read(_initial.Span);
+        turn.Reminders.Clear();
+        foreach (string name in turn.Before.Reminders.Keys)
+        {
+            CancelReminder(name);
+        }
+    }
+
+    private Envelope Pack(string receiverKind, string receiverId, object command)
+    {
+        ArgumentNullException.ThrowIfNull(command);
+        return setting.Envelopes.Pack(ChangeEncoder.KindOf(receiverKind, setting.Options.Jobs), receiverId, command);
+    }
+
+    private Turn RequireTurn() => RunningTurn.Current is { } running && running.Owner == this
+        ? running.Turn
+        : throw new InvalidOperationException(
+            "An entity can use its state, commands and reminders only while a handler of Command is running.");
+
+    private sealed record Handler(bool IsAsynchronous, Func<Turn, ValueTask> RunAsync);
+}

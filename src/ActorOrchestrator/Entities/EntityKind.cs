@@ -1,0 +1,54 @@
+using System.Globalization;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Keys.Json;
+
+namespace ActorOrchestrator.Entities;
+
+/// <summary>Turns a kind of entities into a kind of declared jobs, which are its partitions.</summary>
+internal static class EntityKind
+{
+    /// <param name="activate">Null if the process only calls the entities.</param>
+    public static OrchestratorOptions AddTo<TState>(
+        OrchestratorOptions orchestrator, string kind, Action<EntityOptions<TState>>? configure,
+        Func<EntityBehavior<TState>, IEntityInstance>? activate)
+    {
+        ArgumentNullException.ThrowIfNull(orchestrator);
+        ArgumentNullException.ThrowIfNull(kind);
+        var options = new EntityOptions<TState>();
+        configure?.Invoke(options);
+        options.Jobs.Codec = new CheckedJson<PartitionValue>();
+        options.Jobs.Lifetime = JobLifetime.Continuous;
+        var added = new JobKind(kind, options.Jobs, static job => job)
+        {
+            Entities = options,
+            Faults = [.. options.FindFaults()],
+        };
+        if (activate is not null && added.Faults.IsEmpty)
+        {
+            added = added with { Method = job => RunAsync((JobInstance)job) };
+            for (int number = 0; number < options.Partitions; number++)
+            {
+                options.Jobs.Declare(number.ToString(CultureInfo.InvariantCulture), new PartitionValue(number));
+            }
+        }
+
+        orchestrator.Jobs.Add(added);
+        return orchestrator;
+
+        Task RunAsync(JobInstance job)
+        {
+            var context = new PartitionContext(job, options.Partitions, options.Jobs)
+            {
+                MaxActive = options.MaxActive / options.Partitions,
+                IdleTimeout = options.IdleTimeout,
+                InboxLimit = options.InboxLimit,
+                Activate = (id, abandoned) =>
+                    activate!(new EntityBehavior<TState>(job.Setting, kind, id, options.Codec, abandoned)),
+            };
+            return new Partition(context).RunAsync();
+        }
+    }
+}
+
+/// <summary>The value of a partition's job. Its own type keeps the kind from <see cref="IJobs{TValue}"/>.</summary>
+internal sealed record PartitionValue(int Partition);

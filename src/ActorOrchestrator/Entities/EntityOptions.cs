@@ -1,0 +1,87 @@
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Keys.Json;
+
+namespace ActorOrchestrator;
+
+/// <summary>How the entities of one kind are stored, called and run.</summary>
+/// <typeparam name="TState">The state of each.</typeparam>
+public sealed class EntityOptions<TState>
+{
+    internal EntityOptions() => Jobs.InboxLimit = 250_000;
+
+    /// <summary>Encodes a state in up to 256 KiB.</summary>
+    /// <value>The default is JSON.</value>
+    public ICodec<TState> Codec { get; set; } = new CheckedJson<TState>();
+
+    /// <summary>The number of jobs that share the entities, and so the most processes that can. It cannot change after
+    /// the first start.</summary>
+    /// <value>The default is 32; 1 to 1,024.</value>
+    public int Partitions { get; set; } = 32;
+
+    /// <summary>How long an entity keeps its actor without a command.</summary>
+    /// <value>The default is 2 minutes; zero to 1 day.</value>
+    public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How many entities may be active on all processes together. Each partition has an equal share.</summary>
+    /// <value>The default is 20,000. At least <see cref="Partitions"/>.</value>
+    public int MaxActive { get; set; } = 20_000;
+
+    /// <summary>How long a call waits for its reply. A command that was stored is handled regardless.</summary>
+    /// <value>The default is 30 seconds, which outlasts a failover; 1 millisecond to 1 day.</value>
+    public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How many commands may wait for one entity before its callers are refused. One above 1 KiB counts as 4,
+    /// 16 or 64.</summary>
+    /// <value>The default is 10,000. At least 1.</value>
+    public int InboxLimit { get; set; } = 10_000;
+
+    /// <summary>The same for the commands and dead letters of all entities of the kind. Handlers may fill twice as
+    /// much.</summary>
+    /// <value>The default is 250,000. At least 1.</value>
+    public int BacklogLimit { get => Jobs.InboxLimit; set => Jobs.InboxLimit = value; }
+
+    /// <inheritdoc cref="JobOptions.DuplicateWindow"/>
+    public TimeSpan DuplicateWindow { get => Jobs.DuplicateWindow; set => Jobs.DuplicateWindow = value; }
+
+    /// <inheritdoc cref="JobOptions.MaxDeliveries"/>
+    public int MaxDeliveries { get => Jobs.MaxDeliveries; set => Jobs.MaxDeliveries = value; }
+
+    /// <inheritdoc cref="JobOptions.RedeliveryDelay"/>
+    public TimeSpan RedeliveryDelay { get => Jobs.RedeliveryDelay; set => Jobs.RedeliveryDelay = value; }
+
+    /// <summary>How long a handler may take. Then it has failed, and its cancellation token fires.</summary>
+    /// <value>The default is null: no limit. 1 millisecond to 7 days.</value>
+    public TimeSpan? DeliveryTimeout { get => Jobs.DeliveryTimeout; set => Jobs.DeliveryTimeout = value; }
+
+    /// <summary>Of the partitions.</summary>
+    internal JobOptions<PartitionValue> Jobs { get; } = new();
+
+    internal IEnumerable<string> FindFaults()
+    {
+        if (Partitions is < 1 or > 1_024 || MaxActive < Partitions)
+        {
+            yield return $"Partitions = {Partitions} and MaxActive = {MaxActive}. Allowed: 1 to 1,024 partitions, and "
+                + "at least as many active entities.";
+        }
+
+        if (InboxLimit < 1)
+        {
+            yield return $"InboxLimit = {InboxLimit}. Allowed: 1 or more.";
+        }
+
+        if (IdleTimeout is { Ticks: < 0 } or { TotalDays: > 1 })
+        {
+            yield return $"IdleTimeout = {IdleTimeout}. Allowed: zero to 1 day.";
+        }
+
+        if (CallTimeout is { TotalMilliseconds: < 1 } or { TotalDays: > 1 })
+        {
+            yield return $"CallTimeout = {CallTimeout}. Allowed: 1 millisecond to 1 day.";
+        }
+
+        if (Codec is null)
+        {
+            yield return "Codec must not be null.";
+        }
+    }
+}

@@ -1,0 +1,50 @@
+namespace ActorOrchestrator;
+
+/// <summary>Calls and reads the entities of one kind, from any process. Thread-safe.</summary>
+/// <remarks>If several kinds have the same state, name one: <c>[FromKeyedServices("accounts")]</c>. All members throw
+/// <see cref="JobException"/> if a request is refused or etcd fails.</remarks>
+/// <typeparam name="TState">As in <c>AddEntities</c> or <c>AddEntityClient</c>.</typeparam>
+public interface IEntities<TState>
+{
+    /// <summary>Stores a command, and waits until its handler is committed.</summary>
+    /// <param name="entityId">1 to 256 characters. The entity need not exist.</param>
+    /// <param name="command">Up to 64 KiB when it is encoded.</param>
+    /// <param name="id">Within the duplicate window, a call with the same id gets the first call's result.</param>
+    /// <param name="cancel">Ends only the wait.</param>
+    /// <exception cref="JobException">AO-JOB-0323: the handler has thrown, and nothing has changed. If
+    /// <see cref="JobException.IsOutcomeUnknown"/> is true, repeat the call with its id.</exception>
+    Task<TReply> CallAsync<TReply>(
+        string entityId, object command, string? id = null, CancellationToken cancel = default);
+
+    /// <inheritdoc cref="CallAsync{TReply}"/>
+    Task CallAsync(string entityId, object command, string? id = null, CancellationToken cancel = default);
+
+    /// <summary>Stores a command without waiting for its handler, which is retried if it throws.</summary>
+    /// <returns>False if the id was repeated.</returns>
+    Task<bool> EnqueueAsync(string entityId, object command, string? id = null, CancellationToken cancel = default);
+
+    /// <summary>Reads the committed state without activating the entity. Commands may still wait for it.</summary>
+    /// <returns>The default value if the entity has no state.</returns>
+    Task<TState?> GetStateAsync(string entityId, CancellationToken cancel = default);
+
+    /// <summary>Reads a page of the ids that have a state or a reminder, without activating them.</summary>
+    /// <param name="limit">1 to 10,000. A shorter page is the last one.</param>
+    /// <param name="after">The last id of the previous page.</param>
+    /// <param name="cancel">Stops waiting.</param>
+    Task<ImmutableArray<string>> ListPageAsync(int limit, string? after = null, CancellationToken cancel = default);
+
+    /// <summary>Reads a page of the dead letters of all entities of the kind, oldest first.</summary>
+    /// <param name="limit">1 to 100. A shorter page is the last one.</param>
+    /// <param name="after">The last <see cref="InboxEntry.Key"/> of the previous page.</param>
+    /// <param name="cancel">Stops waiting.</param>
+    Task<ImmutableArray<InboxEntry>> ListDeadLettersAsync(
+        int limit, string? after = null, CancellationToken cancel = default);
+
+    /// <summary>Enqueues the dead letter with a key again, or all of them.</summary>
+    /// <returns>How many.</returns>
+    Task<int> RetryDeadLettersAsync(string? key = null, CancellationToken cancel = default);
+
+    /// <summary>Deletes the dead letter with a key, or all of them.</summary>
+    /// <returns>How many.</returns>
+    Task<int> DiscardDeadLettersAsync(string? key = null, CancellationToken cancel = default);
+}

@@ -1,0 +1,23 @@
+using ActorOrchestrator.Entities;
+
+namespace ActorOrchestrator;
+
+/// <summary>Adds entities to an orchestrator.</summary>
+public static class EntityOptionsExtensions
+{
+    /// <summary>Runs entities of a kind in this process, and offers them as <see cref="IEntities{TState}"/>.</summary>
+    /// <typeparam name="TActor">Made from a scope of the container at each activation.</typeparam>
+    /// <typeparam name="TState">What is stored for each entity.</typeparam>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="kind">1 to 64 letters, digits and hyphens. No kind of jobs may have the same name.</param>
+    /// <param name="configure">Changes the defaults.</param>
+    public static OrchestratorOptions AddEntities<TActor, TState>(
+        this OrchestratorOptions options, string kind, Action<EntityOptions<TState>>? configure = null)
+        where TActor : EntityActor<TState> =>
+        EntityKind.AddTo(options, kind, configure, behavior => new ActorInstance<TState>(typeof(TActor), behavior));
+
+    /// <summary>Offers <see cref="IEntities{TState}"/> for entities that other processes run.</summary>
+    public static OrchestratorOptions AddEntityClient<TState>(
+        this OrchestratorOptions options, string kind, Action<EntityOptions<TState>>? configure = null) =>
+        EntityKind.AddTo(options, kind, configure, activate: null);
+}

@@ -1,0 +1,123 @@
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Simulation.Tests.Durable;
+using ActorOrchestrator.Testing.Model;
+
+namespace ActorOrchestrator.Simulation.Tests.Entities;
+
+/// <summary>A cluster whose entities append the text of each command to their state, and then do what the test says.
+/// Everything but the actor is production code.</summary>
+internal sealed class EntityCluster : IAsyncDisposable
+{
+    public const string Kind = "logs";
+
+    public TestCluster Cluster { get; private set; } = null!;
+
+    public IEntities<List<string>> Client =>
+        Cluster.Members.First(member => member.IsRunning).Process.Entities<List<string>>();
+
+    public DateTimeOffset Now => Cluster.Time.GetUtcNow();
+
+    public Action<EntityBehavior<List<string>>, string> OnAppend { get; set; } = (_, _) => { };
+
+    public Func<EntityBehavior<List<string>>, string, Task> OnAwait { get; set; } = (_, _) => Task.CompletedTask;
+
+    public int Active { get; private set; }
+
+    public int MostActive { get; private set; }
+
+    public static async Task<EntityCluster> StartAsync(
+        Action<EntityOptions<List<string>>>? configure = null, int members = 1, ModelEtcdOptions? etcd = null,
+        Action<OrchestratorOptions>? options = null)
+    {
+        var started = new EntityCluster();
+        started.Cluster = await TestCluster.StartAsync(members, etcd: etcd, configure: o =>
+        {
+            EntityKind.AddTo<List<string>>(o, Kind, Configure, behavior => new Instance(started, behavior));
+            options?.Invoke(o);
+        });
+        await started.WaitAsync(2);
+        return started;
+
+        void Configure(EntityOptions<List<string>> entities)
+        {
+            entities.Partitions = members;
+            configure?.Invoke(entities);
+        }
+    }
+
+    public Task WaitAsync(double seconds) => Cluster.AdvanceAsync(TimeSpan.FromSeconds(seconds));
+
+    public T Run<T>(Func<IEntities<List<string>>, Task<T>> call) => Cluster.Time.Run(() => call(Client));
+
+    /// <returns>The number of texts that the entity has afterwards.</returns>
+    public int Call(string entity, string text, string? id = null) =>
+        Run(client => client.CallAsync<int>(entity, new Append(text), id));
+
+    public bool Enqueue(string entity, object command, string? id = null) =>
+        Run(client => client.EnqueueAsync(entity, command, id));
+
+    /// <summary>Starts calls at one instant, and waits for all of them.</summary>
+    public Task<int>[] CallTogether(IEnumerable<(string Entity, object Command)> commands)
+    {
+        Task<int>[] calls = [];
+        Cluster.Time.Inside(() => calls = [.. commands.Select(one => Client.CallAsync<int>(one.Entity, one.Command))]);
+        Cluster.Time.RunUntil(() => Array.TrueForAll(calls, call => call.IsCompleted));
+        return calls;
+    }
+
+    public string StateOf(string entity) => string.Join(' ', Run(client => client.GetStateAsync(entity)) ?? []);
+
+    public KeyValue[] Keys(string prefix)
+    {
+        IEtcdClient etcd = Cluster.Members.First(member => member.IsRunning).Etcd;
+        return [.. Cluster.Time.Run(() => etcd.Kv.GetAsync(KeyRange.Prefix(Mailroom.Root + prefix)).AsTask()).Kvs];
+    }
+
+    public void Put(string key, string value) =>
+        Cluster.Time.Run(() => Cluster.Members[0].Etcd.Kv.PutAsync(Mailroom.Root + key, value).AsTask());
+
+    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+
+    private sealed class Instance : IEntityInstance
+    {
+        private readonly EntityCluster _test;
+        private readonly EntityBehavior<List<string>> _entity;
+
+        public Instance(EntityCluster test, EntityBehavior<List<string>> entity)
+        {
+            _test = test;
+            _entity = entity;
+            test.MostActive = Math.Max(test.MostActive, ++test.Active);
+            entity.SetInitial([]);
+            entity.Add<Length, int>(_ => new(entity.State.Count), isAsynchronous: false);
+            entity.Add<Append, int>(OnAppend, isAsynchronous: false);
+            entity.Add<AppendLater, int>(OnAppendLaterAsync, isAsynchronous: true);
+        }
+
+        public Task<TurnResult> HandleAsync(Turn turn) => _entity.HandleAsync(turn);
+
+        public void Stop() => _test.Active--;
+
+        private ValueTask<int> OnAppend(Append command)
+        {
+            _entity.State.Add(command.Text);
+            _test.OnAppend(_entity, command.Text);
+            return new(_entity.State.Count);
+        }
+
+        private async ValueTask<int> OnAppendLaterAsync(AppendLater command)
+        {
+            await _test.OnAwait(_entity, command.Text).ConfigureAwait(false);
+            _entity.State.Add(command.Text);
+            return _entity.State.Count;
+        }
+    }
+}
+
+internal sealed record Append(string Text);
+
+internal sealed record AppendLater(string Text);
+
+internal sealed record Length;
