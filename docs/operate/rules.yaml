@@ -34,7 +34,7 @@ groups:
       - alert: AoNeedsAction
         expr: >-
           max by (job, area, subject, code)
-          (actororchestrator_alerts{severity="error", area!~"job|task|changefeed|election"})
+          (actororchestrator_alerts{severity="error", area!~"job|entity|task|changefeed|election"})
           unless on () max(etcd_server_has_leader) == 0
         for: 1m
         labels: {severity: error}

@@ -3,27 +3,24 @@ using ActorOrchestrator;
 using ActorOrchestrator.EtcdServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddConfiguredEtcd("data");
-builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd()
-    .AddJobs<AccountActor, Account, long>("accounts")
-    .AddMessage<Deposit>().AddMessage<Transfer>().AddMessage<Fee>());
+builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd().AddEntities<Account, Balance>("accounts"));
 
 WebApplication app = builder.Build();
-app.MapPut("/accounts/{id}", (string id, Account account, IJobs<Account> accounts) => accounts.PutAsync(id, account));
-app.MapGet("/accounts/{id}", async (string id, IJobs<Account> accounts) =>
-    await accounts.GetStatusAsync(id) is { } job ? Results.Text(job.Checkpoint ?? "0") : Results.NotFound());
+RouteGroupBuilder account = app.MapGroup("/accounts/{id}");
+account.MapPut("/deposits/{number}", (string id, string number, Deposit deposit, IEntities<Balance> accounts) =>
+    accounts.CallAsync<long>(id, deposit, id: $"deposit-{number}"));
+account.MapPut("/transfers/{number}", (string id, string number, Transfer transfer, IEntities<Balance> accounts) =>
+    accounts.CallAsync<bool>(id, transfer, id: $"transfer-{number}"));
+account.MapPost("/fee", (string id, Fee fee, IEntities<Balance> accounts) => accounts.CallAsync(id, fee));
+account.MapDelete("", (string id, IEntities<Balance> accounts) => accounts.DeleteAsync(id));
 
-app.MapPut("/accounts/{id}/deposits/{number}", (string id, string number, Deposit deposit, IJobs<Account> accounts) =>
-    accounts.EnqueueAsync(id, deposit, id: $"deposit-{number}"));
-
-app.MapPut("/accounts/{id}/transfers/{number}", (string id, string number, Transfer order, IJobs<Account> accounts) =>
-    accounts.EnqueueAsync(id, order, id: $"transfer-{number}"));
-
-app.MapPut("/accounts/{id}/fee", (string id, Fee fee, DateTimeOffset from, IJobs<Account> accounts) =>
-    accounts.ScheduleAsync(id, "fee", fee, dueAt: from));
-app.MapDelete("/accounts/{id}/fee", (string id, IJobs<Account> accounts) => accounts.CancelReminderAsync(id, "fee"));
+account.MapGet("", async (string id, IEntities<Balance> accounts) =>
+    await accounts.GetStateAsync(id) is { } balance ? Results.Ok(balance) : Results.NotFound());
+app.MapGet("/accounts", (string? after, IEntities<Balance> accounts) => accounts.ListPageAsync(100, after));
 
 await app.RunAsync();

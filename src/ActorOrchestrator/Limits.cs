@@ -66,6 +66,12 @@ internal static class Limits
     /// others. A reactor repeats its mistake 20 times a second.</summary>
     public const int LinesAtOnce = 10;
 
+    /// <summary>The default of <c>BacklogLimit</c>.</summary>
+    public const int EntityBacklog = 250_000;
+
+    /// <summary>The exit code of a process that must not run on what is stored.</summary>
+    public const int RefusedExit = 4;
+
     /// <summary>Traces that one tick is linked to; the others are not lost, but end at their command.</summary>
     public const int Causes = 32;
 

@@ -19,6 +19,7 @@ public sealed class TranscriptTests
     [InlineData("feed.txt")]
     [InlineData("feed-wait.txt")]
     [InlineData("job.txt")]
+    [InlineData("entity.txt")]
     [InlineData("inbox.txt")]
     [InlineData("schedule.txt")]
     [InlineData("election.txt")]

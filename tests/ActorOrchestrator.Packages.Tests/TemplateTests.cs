@@ -44,7 +44,15 @@ public sealed class TemplateTests(PackedFeed feed)
             File.Copy(file, Path.Combine(kit, Path.GetFileName(file)));
         }
 
-        Assert.Matches("Total: 1, Errors: 0, Failed: 0", terminal.Run("dotnet", "run", "--project", kit));
+        Assert.Matches("Total: 2, Errors: 0, Failed: 0", terminal.Run("dotnet", "run", "--project", kit));
+    }
+
+    [Fact]
+    public void A_new_service_with_entities_passes_its_tests()
+    {
+        (UserShell terminal, _) = Generate("actororchestrator-entities");
+
+        Assert.Matches("Passed: +2,", terminal.Run("dotnet", "test"));
     }
 
     [Fact]
@@ -92,7 +100,7 @@ public sealed class TemplateTests(PackedFeed feed)
         terminal.Run("dotnet", ["new", template, "--name", "My-Shop", .. hive]);
         Assert.All(
             Directory.GetFiles(folder, "*.*", SearchOption.AllDirectories).Select(File.ReadAllText),
-            source => Assert.DoesNotMatch("(Shard|Tenant)[-_]Service", source));
+            source => Assert.DoesNotMatch("(Cart|Shard|Tenant)[-_]Service", source));
         return (feed.Open($"{template}/My-Shop"), folder);
     }
 }

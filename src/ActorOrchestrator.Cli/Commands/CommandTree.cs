@@ -4,6 +4,7 @@ using System.CommandLine.Invocation;
 using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Commands.Election;
 using ActorOrchestrator.Cli.Commands.Endpoint;
+using ActorOrchestrator.Cli.Commands.Entity;
 using ActorOrchestrator.Cli.Commands.Feed;
 using ActorOrchestrator.Cli.Commands.General;
 using ActorOrchestrator.Cli.Commands.Inbox;
@@ -37,8 +38,12 @@ internal static class CommandTree
             new StatusVerb(),
             new ExplainVerb(),
             new EventsVerb(),
+            new Command("entity", "Lists, inspects and deletes the entities of an application.")
+            {
+                new EntityList(), new EntityShow(), new EntityDelete(),
+            },
             JobVerb.Tree(),
-            new Command("inbox", "The durable commands, reminders and dead letters of jobs.")
+            new Command("inbox", "The durable commands, reminders and dead letters of jobs and entities.")
             {
                 new InboxList(), new InboxShow(), InboxRepair.Retry(), InboxRepair.Discard(), new InboxCancel(),
             },

@@ -12,7 +12,7 @@ internal static class RootHelp
     private static readonly ImmutableArray<(string Title, string[] Names)> Groups =
     [
         ("Cluster commands", ["status", "dev", "node", "dashboard", "member", "leader", "events", "explain"]),
-        ("Job and reactor commands", ["job", "inbox", "schedule", "tree", "quarantine", "watch"]),
+        ("Entity, job and reactor commands", ["entity", "job", "inbox", "schedule", "tree", "quarantine", "watch"]),
         ("MySQL migration commands", ["task", "source", "dm"]),
         ("Change data capture commands", ["feed"]),
         ("etcd commands", ["etcd", "store", "endpoint", "kv", "lease", "election"]),

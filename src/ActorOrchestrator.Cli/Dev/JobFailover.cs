@@ -11,6 +11,7 @@ internal sealed class JobFailover(Call call, DevCluster cluster, JobWatch watch)
     private readonly List<JobTakeover> _takeovers = [];
     private long _waitingSince = call.Shell.Time.GetTimestamp();
     private ResumeCheck? _check;
+    private AccountsView? _accountsAfterKill;
     private string? _whyNoKill;
 
     /// <summary>Null until the check has passed.</summary>
@@ -53,6 +54,7 @@ internal sealed class JobFailover(Call call, DevCluster cluster, JobWatch watch)
     // one, and keeps one even if the leader is still rebalancing.
     private static bool IsReadyForKill(JobsView view) =>
         view.Running.Count(job => JobsView.CountOf(job) > 1) >= CounterJobs.Count
+        && view.Accounts is null or { IsComplete: true }
         && view.Members.All(member => member.Exit is not null || view.On(member).Any());
 
     private static string? WhyNoKill(JobsView view)
@@ -87,6 +89,7 @@ internal sealed class JobFailover(Call call, DevCluster cluster, JobWatch watch)
 
     private async Task CheckAsync(ResumeCheck check, JobsView view, CancellationToken stop)
     {
+        _accountsAfterKill ??= view.Accounts;
         IEnumerable<string> unseen = check.Interrupted.Select(job => job.Id)
             .Except(_takeovers.Select(takeover => takeover.Id), StringComparer.Ordinal);
         JobStatus[] moved =
@@ -110,6 +113,12 @@ internal sealed class JobFailover(Call call, DevCluster cluster, JobWatch watch)
             return;
         }
 
+        if (view.Accounts is { } accounts && !accounts.HasContinued(_accountsAfterKill!))
+        {
+            ThrowIfTimedOut("Not every entity made another payment", [accounts.Summary]);
+            return;
+        }
+
         foreach (JobStatus before in check.Interrupted)
         {
             JobTakeover takeover = _takeovers.Single(one => one.Id.Equals(before.Id, StringComparison.Ordinal));
@@ -123,6 +132,7 @@ internal sealed class JobFailover(Call call, DevCluster cluster, JobWatch watch)
             Killed = check.Killed,
             Resumed = _takeovers.Count,
             WhyNoKill = _whyNoKill,
+            Accounts = view.Accounts,
         };
     }
 
@@ -146,6 +156,9 @@ internal sealed record FailoverResult(int Checked)
 
     /// <summary>Jobs of the killed member that resumed from their checkpoints.</summary>
     public int Resumed { get; init; }
+
+    /// <summary>Null if no entities were checked.</summary>
+    public AccountsView? Accounts { get; init; }
 
     /// <summary>A clause that follows "because"; null if a member was killed.</summary>
     public string? WhyNoKill { get; init; }

@@ -1,14 +1,19 @@
 using System.Globalization;
 using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Top;
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Cli.Dev;
 
-/// <summary>Reads the counter jobs of <c>ao dev</c> from etcd.</summary>
+/// <summary>Reads the counter jobs and the accounts of <c>ao dev</c> from etcd.</summary>
 internal sealed class JobWatch(IEtcdClient etcd, KeyPrefix root)
 {
     private readonly JobClient _jobs = new(etcd, root);
+    private readonly CheckedJson<DemoAccountActor.Balance> _balances = new();
+    private readonly CheckedJson<DemoAccountActor.Deposit> _deposits = new();
 
     public async Task<JobsView> ReadAsync(ImmutableArray<NodeProcess> nodes, CancellationToken stop)
     {
@@ -18,6 +23,18 @@ internal sealed class JobWatch(IEtcdClient etcd, KeyPrefix root)
         return new JobsView(
             [.. nodes.Select(node => new MemberView(node.Name) { Exit = node.Process.ExitCode })],
             [.. jobs.OfType<JobStatus>()]);
+    }
+
+    public async Task<AccountsView> ReadAccountsAsync(CancellationToken stop)
+    {
+        var store = new EntityStoreClient(_jobs.Inboxes, DemoAccountActor.Kind);
+        RangeResponse[] read = await store.ReadAsync(
+            [Op.Get(KeyRange.Prefix(store.Keys.Records)), Op.Get(KeyRange.Prefix(store.Keys.Entry("")))], stop);
+        IEnumerable<StoredMessage> deposits =
+            read[1].Kvs.Select(store.EntryOf).Where(entry => entry.Header?.Type is nameof(DemoAccountActor.Deposit));
+        return new AccountsView(
+            [.. read[0].Kvs.Select(record => _balances.Read(EntityRecord.Of(record).State!.Span))],
+            deposits.Sum(deposit => _deposits.Read(deposit.Body).Cents));
     }
 
     /// <summary>Reads how the current owner started a job; null if it has no owner, or that has not saved yet.

@@ -3,8 +3,8 @@ using ActorOrchestrator.Cli.Top;
 
 namespace ActorOrchestrator.Cli.Dev;
 
-/// <summary>The jobs that run beside the merge. With <c>--once</c>, the leader is killed while both are under way.
-/// </summary>
+/// <summary>The jobs and entities that run beside the merge. With <c>--once</c>, the leader is killed while all are
+/// under way.</summary>
 /// <remarks>The kill always falls inside the merge, however fast or slow the machine is: it waits for the first merged
 /// event, and the second half of the events waits for <see cref="FailedOver"/>.</remarks>
 internal sealed class MergeWithJobs
@@ -27,7 +27,8 @@ internal sealed class MergeWithJobs
     /// <inheritdoc cref="JobFailover.Result"/>
     public FailoverResult? Result => _failover?.Result;
 
-    public Task<JobsView> ReadAsync(CancellationToken stop) => _watch.ReadAsync(_cluster.Nodes, stop);
+    public async Task<JobsView> ReadAsync(CancellationToken stop) =>
+        await _watch.ReadAsync(_cluster.Nodes, stop) with { Accounts = await _watch.ReadAccountsAsync(stop) };
 
     /// <summary>Takes the next step of the failover, if there is one.</summary>
     public async Task AdvanceAsync(ClusterView view, CancellationToken stop)

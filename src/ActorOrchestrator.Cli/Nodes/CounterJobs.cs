@@ -40,15 +40,15 @@ internal static class CounterJobs
 
     /// <summary>Every member puts all of them: the same value again changes nothing.</summary>
     public static Task PutAsync(IJobs<long> jobs, CancellationToken stop) => Task.WhenAll(Enumerable.Range(1, Count)
-        .Select(number => PutAsync(jobs, FormattableString.Invariant($"c{number:00}"), stop)));
+        .Select(number => RepeatIfLostAsync(() => jobs.PutAsync(FormattableString.Invariant($"c{number:00}"), 1, stop))));
 
-    private static async Task PutAsync(IJobs<long> jobs, string id, CancellationToken stop)
+    public static async Task RepeatIfLostAsync(Func<Task> put)
     {
         for (int attempt = 1; ; attempt++)
         {
             try
             {
-                await jobs.PutAsync(id, 1, stop);
+                await put();
                 return;
             }
             catch (JobException failed) when (attempt < Limits.CounterPuts

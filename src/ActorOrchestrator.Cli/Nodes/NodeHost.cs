@@ -165,6 +165,7 @@ internal sealed class NodeHost : IAsyncDisposable
         if (setting.HasCounters)
         {
             CounterJobs.AddTo(o, RootOf(setting));
+            DemoAccountActor.AddTo(o);
         }
 
         if (setting.IsMaster)

@@ -43,6 +43,11 @@ internal static class ClusterScreen
         int linesForChanges = int.MaxValue;
         if (cluster.Jobs is { } jobs)
         {
+            if (jobs.Accounts is { } accounts)
+            {
+                top = top.Add(Cells.Cut(accounts.Summary, width));
+            }
+
             int free = height - top.Length - bars.Length - bottom.Length - 1;
             ImmutableArray<string> section = JobScreen.Section(jobs, screen, free - LinesForNews);
             top = [.. top, .. section, ""];

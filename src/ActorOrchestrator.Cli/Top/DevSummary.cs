@@ -23,9 +23,10 @@ internal static class DevSummary
             ? $"All {Number(equal)} rows match their sources"
             : "Stopped before the merge was complete";
         string mergeLine = $"{end}: {Number(merge.Events)} events in {Number(Math.Round(took.TotalSeconds, 1))} s.";
+        string accountsLine = jobs?.Accounts is { } accounts ? $"\n{accounts.Summary}, as at the start." : "";
         return subtasks with
         {
-            Note = jobs is null ? mergeLine : $"{mergeLine}\n{JobsLine(jobs)}",
+            Note = jobs is null ? mergeLine : $"{mergeLine}\n{JobsLine(jobs)}{accountsLine}",
             Document = new JsonObject
             {
                 ["isMerged"] = rows is not null,
@@ -36,6 +37,7 @@ internal static class DevSummary
                 ["killed"] = jobs?.Killed,
                 ["checkedJobs"] = jobs?.Checked,
                 ["resumedJobs"] = jobs?.Resumed,
+                ["checkedEntities"] = jobs?.Accounts?.Balances.Length,
             },
         };
     }

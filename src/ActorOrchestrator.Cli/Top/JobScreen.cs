@@ -13,6 +13,9 @@ internal sealed record JobsView(ImmutableArray<MemberView> Members, ImmutableArr
 {
     public ImmutableArray<EtcdMemberView> EtcdMembers { get; init; } = [];
 
+    /// <summary>Null if the members run no entities.</summary>
+    public AccountsView? Accounts { get; init; }
+
     /// <summary>What people type to start this program.</summary>
     public string Tool { get; init; } = "ao";
 

@@ -1,4 +1,6 @@
+using System.Globalization;
 using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
@@ -54,6 +56,7 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
             if (job.Spec is { ShouldRun: true } spec && members.Any(member => member.CanRun(path, spec)))
             {
                 AddJob(job, members, inboxes[path]);
+                AddIfPartition(keys.Inbox, JobAddress.FromPath(path), states);
             }
         }
     }
@@ -96,6 +99,33 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
             && !Array.Exists(commands, command => command.Precedes(reminder)))
         {
             AddEntry(job.Path, reminder, reminder.NotBefore);
+        }
+    }
+
+    private void AddIfPartition(InboxKeys inbox, JobAddress job, Dictionary<EtcdKey, KeyState> stored)
+    {
+        var keys = new EntityKeys(inbox, job.Kind);
+        int partitions = EntityKeys.PartitionsOf(stored.GetValueOrDefault(EtcdKey.Of(keys.Layout))?.Value);
+        if (!int.TryParse(job.Id, CultureInfo.InvariantCulture, out int number) || number < 0 || number >= partitions)
+        {
+            return;
+        }
+
+        IEnumerable<StoredMessage> firstCommands = Below(keys.Entry(""), InboxKeys.Commands)
+            .Where(command => command.Header?.Entity is { } id && EntityHash.PartitionOf(id, partitions) == number)
+            .DistinctBy(command => command.Header!.Entity, StringComparer.Ordinal);
+        foreach (StoredMessage entry in firstCommands.Concat(Below(keys.Reminder(number, ""), InboxKeys.Reminders)))
+        {
+            AddEntry($"{job.Kind}/{entry.Header?.Entity}", entry, entry.NotBefore);
+        }
+
+        IEnumerable<StoredMessage> Below(string folder, string group)
+        {
+            var prefix = ByteString.CopyFromUtf8(folder + group);
+            return from state in stored.Values
+                   where state.Key.Bytes.Span.StartsWith(prefix.Span)
+                   orderby state.CreateRevision, state.Key
+                   select new StoredMessage(state.Key.Bytes.ToStringUtf8()[folder.Length..], state.Value);
         }
     }
 

@@ -5,6 +5,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Messaging;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;
@@ -27,6 +28,8 @@ internal sealed class HostedOrchestrator : IDisposable
 
     public OrchestratorSetting Setting => _orchestrator.Setting;
 
+    public MessageSender Sender => _orchestrator.Sender;
+
     /// <summary>Of jobs and leader's actors. One counts until its code has ended and its services are disposed of.
     /// </summary>
     public long Instances => Interlocked.Read(ref _instances);
@@ -46,8 +49,11 @@ internal sealed class HostedOrchestrator : IDisposable
         return Task.WhenAny(flushed.Task, flushed.Task.WaitAsync(_orchestrator.Ended));
     }
 
-    public void OnClockChanged() =>
+    public void OnClockChanged()
+    {
         new ActorSelection(_orchestrator.Ref, "jobs-*").Tell(new JobHostProtocol.ClockChanged());
+        Setting.ClockListeners.Values.ToList().ForEach(notify => notify());
+    }
 
     /// <summary>Whether it is a member, and can be given jobs.</summary>
     public async Task<bool> HasJoinedAsync(IEtcdClient etcd)

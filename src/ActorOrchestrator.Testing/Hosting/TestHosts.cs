@@ -1,10 +1,15 @@
 using System.Runtime.CompilerServices;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
+using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Testing.Calendar;
 using ActorOrchestrator.Testing.Hosting;
+using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Testing;
 
@@ -81,6 +86,50 @@ public sealed class TestHosts : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(build);
         return new TestHosts(build);
+    }
+
+    /// <summary>Starts a single host, whose actors run in the actor system of a TestKit.</summary>
+    /// <param name="system">Such as <c>Sys</c>. It outlives the host.</param>
+    /// <param name="configure">Adds entities or jobs as the application does. It need not choose an etcd.</param>
+    /// <param name="services">Registers what their constructors ask for.</param>
+    public static async Task<TestHosts> StartOneAsync(
+        ActorSystem system, Action<OrchestratorOptions> configure, Action<IServiceCollection>? services = null)
+    {
+        ArgumentNullException.ThrowIfNull(system);
+        ArgumentNullException.ThrowIfNull(configure);
+        TestHosts hosts = null!;
+        hosts = new TestHosts(Register);
+        try
+        {
+            await hosts.StartAsync("test").ConfigureAwait(false);
+            return hosts;
+        }
+        catch
+        {
+            await hosts.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+
+        void Register(IServiceCollection container)
+        {
+            services?.Invoke(container);
+            container.AddSingleton(system).AddSingleton<ILoggerProvider>(new TestJobSetting.AkkaLog(() => system))
+                .AddActorOrchestrator("test", options => configure(options.UseEtcd(hosts.Etcd)));
+        }
+    }
+
+    /// <summary>Calls entities through the first connected host that has their kind, so it works across faults.
+    /// </summary>
+    /// <param name="kind">Null if only one kind has this state.</param>
+    public IEntities<TState> Entities<TState>(string? kind = null)
+    {
+        return new EntityClient<TState>(FindSenders, kind) { FollowsHosts = true };
+
+        IEnumerable<(OrchestratorSetting, MessageSender)> FindSenders() => Connected.Where(HasKind).Take(1)
+            .SelectMany(host => host.Orchestrators).Select(one => (one.Setting, one.Sender));
+
+        bool HasKind(TestHost host) => host.Orchestrators.SelectMany(one => one.Setting.Options.Jobs).Any(added =>
+            added.Entities is EntityOptions<TState> && added.Name.Equals(kind ?? added.Name, StringComparison.Ordinal));
     }
 
     /// <summary>Starts hosts, one after the other, and waits until each is a member.</summary>
@@ -161,11 +210,11 @@ public sealed class TestHosts : IAsyncDisposable
         await HealAsync(host).ConfigureAwait(false);
     }
 
-    /// <summary>Waits until a host runs a job, and returns that host.</summary>
+    /// <summary>Waits until a host runs a job, or the partition of an entity, and returns that host.</summary>
     /// <remarks>Two seconds after the members have changed, jobs may move for balance.
     /// <see cref="IJobs{TValue}.MoveAsync"/> keeps one in its place.</remarks>
     /// <param name="id">As it was put.</param>
-    /// <param name="kind">As in <c>AddJobs</c>; null if only one kind has a job of this id.</param>
+    /// <param name="kind">As in <c>AddJobs</c> or <c>AddEntities</c>; null if only one kind has this id.</param>
     /// <exception cref="InvalidOperationException">Several kinds have it.</exception>
     public async Task<TestHost> WhereIsAsync(string id, string? kind = null)
     {
@@ -218,7 +267,8 @@ public sealed class TestHosts : IAsyncDisposable
     /// <summary>Moves the wall clock of all hosts forward from one due reminder, retry or run of a schedule to the
     /// next, and waits until each is handled, including the commands that it causes.</summary>
     /// <remarks>Handlers, runs and timers take real time. Jobs that are paused, or that no connected host can run, miss
-    /// their times as in an outage. A reminder that a job has not stored yet is not waited for.</remarks>
+    /// their times as in an outage. A reminder that a job has not stored yet is not waited for. Entities are
+    /// passivated when their idle time is over.</remarks>
     /// <param name="by">How far <see cref="Time"/> moves.</param>
     /// <exception cref="InvalidOperationException">A host has a <see cref="TimeProvider"/> of its own.</exception>
     public async Task AdvanceCalendarAsync(TimeSpan by)
@@ -339,8 +389,15 @@ public sealed class TestHosts : IAsyncDisposable
         List<JobStatus> found = [];
         foreach ((string root, string reserved, string name) in kinds.Distinct())
         {
-            if (await new JobClient(Etcd, KeyPrefix.Of(root), reserved).GetStatusAsync(name, id).ConfigureAwait(false)
-                is { } job)
+            var jobs = new JobClient(Etcd, KeyPrefix.Of(root), reserved);
+            string? jobId = id;
+            if (await jobs.FindEntitiesAsync(name, default).ConfigureAwait(false) is { } entities)
+            {
+                EntityStatus entity = await entities.GetAsync(id, default).ConfigureAwait(false);
+                jobId = entity.Exists || kind is not null ? entity.Partition : null;
+            }
+
+            if (jobId is not null && await jobs.GetStatusAsync(name, jobId).ConfigureAwait(false) is { } job)
             {
                 found.Add(job);
             }

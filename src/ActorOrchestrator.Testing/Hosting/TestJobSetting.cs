@@ -31,7 +31,7 @@ internal static class TestJobSetting
     };
 
     /// <summary>Publishes failures where TestKit's output and its <c>EventFilter</c> see them.</summary>
-    private sealed class AkkaLog(Func<ActorSystem?> system) : ILoggerFactory, ILogger
+    public sealed class AkkaLog(Func<ActorSystem?> system) : ILoggerFactory, ILoggerProvider, ILogger
     {
         public ILogger CreateLogger(string categoryName) => this;
 
@@ -47,7 +47,7 @@ internal static class TestJobSetting
             Func<TState, Exception?, string> formatter)
         {
             // The failure itself is logged, and the test gets an exception in place of a dead letter.
-            if (eventId.Name is nameof(JobTelemetry.DeadLettered))
+            if (eventId.Name is nameof(JobTelemetry.DeadLettered) || !IsEnabled(logLevel))
             {
                 return;
             }

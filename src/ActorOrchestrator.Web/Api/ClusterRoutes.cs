@@ -48,6 +48,7 @@ internal static class ClusterRoutes
             call.Observer.Tenures.Current, look.Members.Value, Alerts.Of(look),
             Migration: null, Changefeeds: null, look.Jobs.Value.Summary.Count, look.Lost)
         {
+            EntityKinds = look.Jobs.Value.Summary.EntityKinds,
             Schedules = look.Jobs.Value.Kinds.FirstOrDefault(kind => kind.Name is ScheduleDefinition.Kind)?.Jobs ?? 0,
         };
         return subject.ShownModules.Aggregate(cluster, (counted, module) => module.AddCounts(counted, look));

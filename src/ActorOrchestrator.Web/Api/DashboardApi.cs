@@ -42,6 +42,7 @@ internal static class DashboardApi
             KeyRoutes.Map(api.MapGroup("/keys").WithTags("Keys"));
             JobRoutes.Map(api.MapGroup("/jobs").WithTags("Jobs"));
             InboxRoutes.Map(api.MapGroup("/jobs/inbox").WithTags("Jobs"));
+            EntityRoutes.Map(api.MapGroup("/entities").WithTags("Entities"));
             ScheduleRoutes.Map(api.MapGroup("/schedules").WithTags("Schedules"));
             foreach (IWebModule module in options.Modules)
             {

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Entities;
+
 namespace ActorOrchestrator.Dashboard.Api;
 
 /// <summary>A retry or a discard from the dashboard or from <c>ao inbox</c>, with its texts.</summary>
@@ -67,12 +69,28 @@ internal sealed record InboxChange(
     }
 
     /// <returns>How many entries it has affected.</returns>
-    public Task<int> SendAsync(JobClient client, CancellationToken stop) => (Order, Id) switch
+    public async Task<int> SendAsync(JobClient client, CancellationToken stop)
+    {
+        // Nobody was asked about a dead letter that has come since the inbox was found to have none.
+        if (Count == 0 && Order is not InboxOrder.RetryNow)
+        {
+            return 0;
+        }
+
+        EntityStoreClient? entities = await client.FindEntitiesAsync(Kind, stop);
+        return await (entities is null ? SendToJobsAsync(client, stop) : SendToEntitiesAsync(entities.Repairs, stop));
+    }
+
+    private Task<int> SendToEntitiesAsync(EntityRepairClient client, CancellationToken stop) => Order switch
+    {
+        InboxOrder.RetryNow => client.RetryNowAsync(Id, stop),
+        InboxOrder.Retry => client.RetryAsync(Id, Key, stop),
+        _ => client.DiscardAsync(Id, Key, stop),
+    };
+
+    private Task<int> SendToJobsAsync(JobClient client, CancellationToken stop) => (Order, Id) switch
     {
         (InboxOrder.RetryNow, _) => client.RetryNowAsync(Kind, Id, stop),
-
-        // Nobody was asked about a dead letter that has come since the inbox was found to have none.
-        _ when Count == 0 => Task.FromResult(0),
         (InboxOrder.Retry, null) => client.RetryAllDeadLettersAsync(Kind, stop),
         (InboxOrder.Retry, { } id) => client.RetryDeadLettersAsync(Kind, id, Key, stop),
         (_, null) => client.DiscardAllDeadLettersAsync(Kind, stop),

@@ -1,15 +1,17 @@
+using ActorOrchestrator.Entities;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
-/// <summary>The inbox of one job, which is named as in <see cref="JobRoutes"/>, or those of a kind.</summary>
+/// <summary>The inbox of one job or entity, which is named as in <see cref="JobRoutes"/>, or those of a kind.
+/// </summary>
 internal static class InboxRoutes
 {
     public static void Map(RouteGroupBuilder inbox)
     {
-        inbox.MapGet("", ShowAsync).WithSummary("The dead letters, commands and reminders of one job.");
+        inbox.MapGet("", ShowAsync).WithSummary("The dead letters, commands and reminders of one job or entity.");
         inbox.MapPost("/{order}", CommandAsync).WithSummary("Retries or discards entries of a job's inbox.");
         inbox.MapPost("/all/{order}", CommandAllAsync).WithSummary("Retries or discards for all jobs of a kind.");
     }
@@ -40,7 +42,7 @@ internal static class InboxRoutes
         [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, bool? dryRun)
     {
         JobClient client = (await call.SubjectAsync()).Jobs();
-        ImmutableArray<InboxStatus> inboxes = await client.ListInboxesAsync(kind, call.Aborted());
+        ImmutableArray<InboxStatus> inboxes = await client.CountInboxesAsync(kind, call.Aborted());
         if (inboxes.IsEmpty && (await client.ListPageAsync(kind, limit: 1, after: null, call.Aborted())).IsEmpty)
         {
             throw ApiException.Missing("kind of jobs", kind);
@@ -73,6 +75,6 @@ internal static class InboxRoutes
     private static async Task<InboxStatus> FindAsync(JobClient client, string kind, string id, CancellationToken stop)
     {
         JobRoutes.RequireName(kind, id);
-        return await client.GetInboxAsync(kind, id, stop) ?? throw ApiException.Missing("job", $"{kind}/{id}");
+        return await client.GetAnyInboxAsync(kind, id, stop) ?? throw ApiException.Missing("job", $"{kind}/{id}");
     }
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Keys;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -55,7 +56,8 @@ internal static class JobRoutes
         return new JobDetail(
             JobInfo.Of(job, inbox.SingleOrDefault(), await call.LookAsync()), KeyValues.OfJob(job.Value),
             KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()),
-            await client.GetFailuresAsync(kind, id, call.Aborted()));
+            await client.GetFailuresAsync(kind, id, call.Aborted()),
+            IsPartition: await client.FindEntitiesAsync(kind, call.Aborted()) is not null);
     }
 
     private static async Task<NodeAnswer> CommandAsync(

@@ -23,6 +23,9 @@ internal sealed record ClusterInfo(
 {
     [Description("How many of the jobs are schedules.")]
     public int Schedules { get; init; }
+
+    [Description("How many kinds of entities there are.")]
+    public int EntityKinds { get; init; }
 }
 
 /// <summary>A member that went without a drain.</summary>

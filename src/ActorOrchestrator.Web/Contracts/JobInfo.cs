@@ -54,7 +54,8 @@ internal sealed record JobDetail(
     [Description("Null if the job's key cannot be read.")] JobText? Value,
     [Description("Null if nothing was saved.")] JobText? Checkpoint,
     [Description("The members that it can be moved to.")] ImmutableArray<string> Members,
-    FailureHistory Failures);
+    FailureHistory Failures,
+    [Description("Whether it runs entities. It then has no inbox of its own.")] bool IsPartition);
 
 /// <summary>A value, a checkpoint or a message, read as UTF-8.</summary>
 internal sealed record JobText(

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
 using Akka.Actor;
 using Google.Protobuf;
@@ -31,10 +33,15 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
     /// <summary>What is wrong with those options.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
 
+    /// <summary>Asked before its jobs are declared. Returns why this process must not run on what is stored.</summary>
+    public Func<OrchestratorSetting, Task<string?>>? FindConflict { get; init; }
+
     public bool IsActor => Actor is not null || Props is not null;
 
     /// <summary>Whether this process only puts the jobs and sends them messages.</summary>
     public bool IsClient => !IsActor && Method is null;
+
+    public bool IsPartition(JobAddress job) => Entities is not null && Name.Equals(job.Kind, StringComparison.Ordinal);
 }
 
 /// <summary>An instance with its value and checkpoint as bytes.</summary>

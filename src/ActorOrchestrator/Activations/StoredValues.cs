@@ -79,13 +79,13 @@ internal static class StoredValues
     }
 
     /// <exception cref="JobException">It is too large.</exception>
-    public static void RequireCheckpointSize(string id, ByteString checkpoint)
+    public static void RequireCheckpointSize(string id, ByteString checkpoint, string what = "checkpoint")
     {
         if (checkpoint.Length > MaxCheckpointBytes)
         {
             throw new JobException(
                 "AO-JOB-0302",
-                $"The checkpoint of {id} has {checkpoint.Length} bytes. Allowed: up to {MaxCheckpointBytes}. Store the "
+                $"The {what} of {id} has {checkpoint.Length} bytes. Allowed: up to {MaxCheckpointBytes}. Store the "
                 + "data elsewhere, and save where it is.");
         }
     }

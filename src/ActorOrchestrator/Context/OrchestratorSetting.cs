@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Campaign;
@@ -97,6 +98,9 @@ internal sealed record OrchestratorSetting
 
     /// <summary>Completes when etcd has the jobs that were declared at registration.</summary>
     public TaskCompletionSource DeclaredJobsStored { get; } = new();
+
+    /// <summary>Called when a test has moved the wall clock, which no timer notices.</summary>
+    public ConcurrentDictionary<object, Action> ClockListeners { get; } = [];
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;

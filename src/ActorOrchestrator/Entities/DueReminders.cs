@@ -76,19 +76,18 @@ internal sealed class DueReminders(PartitionContext context)
         }
         else if (answer.Responses[1].ResponseRange.Kvs is [var next])
         {
-            int prefix = context.Keys.Reminder(context.Number, "").Length;
-            ReadNoLaterThan(InboxKeys.TimeOf(next.Key.ToStringUtf8()[prefix..]));
+            ReadNoLaterThan(InboxKeys.TimeOf(context.Keys.ReminderOf(next).Name));
         }
     }
 
     private Dictionary<string, ByteString?> MoveOf(KeyValue stored)
     {
         string key = stored.Key.ToStringUtf8();
-        var reminder = new StoredMessage(key, stored.Value);
+        StoredMessage reminder = context.Keys.ReminderOf(stored);
 
         // The inbox makes a dead letter of one that cannot be read.
         long hash = reminder.Header?.Entity is { } entity ? EntityHash.Of(entity) : context.FirstHash;
-        string entry = context.Keys.Inbox.Entry(context.Keys.Address, InboxKeys.CommandName(hash, reminder.Stamp));
+        string entry = context.Keys.Entry(InboxKeys.CommandName(hash, reminder.Stamp));
         return new(StringComparer.Ordinal) { [key] = null, [entry] = stored.Value };
     }
 }

@@ -19,6 +19,18 @@ internal sealed class Entity(string id)
     /// <summary>Those without a finished turn.</summary>
     public LinkedList<StoredMessage> Commands { get; } = [];
 
+    /// <summary>Those that overtake the commands. They wait only until its turns are committed.</summary>
+    public Queue<StoredMessage> Orders { get; } = [];
+
+    /// <summary>How many of its commands are calls for which another entity's handler waits.</summary>
+    public int NestedCalls { get; set; }
+
+    /// <summary>Since it was loaded.</summary>
+    public long Turns { get; set; }
+
+    /// <summary>By the wall clock, so that a test's calendar passivates it too.</summary>
+    public DateTimeOffset LastTurnAt { get; set; }
+
     /// <summary>Of the commands that etcd still has.</summary>
     public int Weight { get; set; }
 
@@ -32,15 +44,37 @@ internal sealed class Entity(string id)
 
     public (IEntityInstance Code, LossSignal Stopped)? Instance { get; set; }
 
-    /// <summary>Its place among the entities that can be passivated, with the time since when.</summary>
-    public LinkedListNode<(Entity Entity, TimeSpan Since)>? IdleNode { get; set; }
+    /// <summary>Its place among the entities that are idle, or among those that wait for room.</summary>
+    public LinkedListNode<Entity> Node => field ??= new(this);
 
-    public void StopInstance()
+    public void LeaveQueue() => Node.List?.Remove(Node);
+
+    public Turn TurnOf(StoredMessage entry, int inboxLimit) =>
+        new(id, entry, Record) { FollowsCommit = UncommittedTurns == 0, IsInboxFull = Weight >= inboxLimit };
+
+    /// <summary>Changes its waiting commands as an order says.</summary>
+    public TurnChanges Apply(StoredMessage order, TurnPlanner planner)
     {
-        Instance?.Stopped.Fire(isUrgent: false);
-        Instance?.Code.Stop();
-        Instance = null;
-        Turn = null;
+        var turn = new Turn(id, order, Record);
+        if (order.Header!.Type is EntityOrders.RetryNow)
+        {
+            if (Phase is not EntityPhase.Passive || Commands.First is not { } first)
+            {
+                return planner.Answer(turn, hasChanged: false);
+            }
+
+            first.Value = Redelivery.WithoutBackoff(first.Value) ?? first.Value;
+            return planner.Answer(turn, hasChanged: true);
+        }
+
+        string[] lines = EntityOrders.ArgumentOf(order).Split('\n', 2);
+        if (Commands.FirstOrDefault(one => one.Key.Equals(lines[0], StringComparison.Ordinal)) is not { } command)
+        {
+            return planner.Answer(turn, hasChanged: false);
+        }
+
+        Commands.Remove(command);
+        return planner.Discard(turn, command, reason: lines[^1]);
     }
 
     private static bool IsAllowed(EntityPhase from, EntityPhase to) => (from, to) switch
@@ -51,8 +85,8 @@ internal sealed class Entity(string id)
         (EntityPhase.Ready, EntityPhase.Handling or EntityPhase.Passive) => true,
         (EntityPhase.Handling, EntityPhase.Ready or EntityPhase.AwaitingCommit) => true,
         (EntityPhase.AwaitingCommit, EntityPhase.Ready) => true,
-        (EntityPhase.Failed, EntityPhase.Passive) => true,
-        (not (EntityPhase.Passive or EntityPhase.AwaitingRoom), EntityPhase.Failed) => true,
+        (EntityPhase.Passivating, EntityPhase.Passive) => true,
+        (not (EntityPhase.Passive or EntityPhase.AwaitingRoom), EntityPhase.Passivating) => true,
         _ => false,
     };
 }
@@ -69,7 +103,6 @@ internal enum EntityPhase
     /// <summary>Its next handler is asynchronous.</summary>
     AwaitingCommit,
 
-    /// <summary>Its actor's fields may have traces of the failed turn. It is passivated once the failure is committed.
-    /// </summary>
-    Failed,
+    /// <summary>Its actor is stopped, such as after a failure. It is passive once its turns are committed.</summary>
+    Passivating,
 }

@@ -25,6 +25,11 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <summary>The entity's id.</summary>
     protected string Id => _behavior.Id;
 
+    /// <summary>The sender's id of the running command, or else a generated one. It is the same whenever the handler
+    /// runs again, so with <see cref="Id"/> it makes an idempotency key for calls and other systems.</summary>
+    /// <inheritdoc cref="State" path="/exception"/>
+    protected string CommandId => _behavior.CommandId;
+
     /// <summary>The orchestrator's clock, by which reminders become due.</summary>
     protected TimeProvider Time => _behavior.Setting.Time;
 

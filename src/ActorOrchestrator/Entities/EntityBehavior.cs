@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Activations.Actors;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Inboxes;
@@ -25,6 +27,8 @@ internal sealed class EntityBehavior<TState>(
     public string Id => id;
 
     public CancellationToken Abandoned => abandoned;
+
+    public string CommandId => RequireTurn().Entry.Id;
 
     public TState State
     {
@@ -63,7 +67,7 @@ internal sealed class EntityBehavior<TState>(
             TReply reply = await handle((TCommand)commands.Read(turn.Entry.Body.ToArray())).ConfigureAwait(false);
             if (turn.Entry.Header!.Callers is not null)
             {
-                turn.Reply = StoredReply.Of(reply, setting.Envelopes);
+                turn.Reply = StoredReply.Of(reply, setting.Envelopes, turn.Entry.Header.WantsReplyType);
             }
         }
     }
@@ -91,9 +95,15 @@ internal sealed class EntityBehavior<TState>(
 
         var running = new RunningTurn(this, $"{setting.Root}{kind}/{id}", turn);
         RunningTurn.Current = running;
+        using Activity? span = StartSpan(turn.Entry.Header);
         try
         {
             await handler.RunAsync(turn).ConfigureAwait(false);
+        }
+        catch (Exception fault)
+        {
+            span?.AddException(fault).SetStatus(ActivityStatusCode.Error, fault.Message);
+            throw;
         }
         finally
         {
@@ -101,7 +111,7 @@ internal sealed class EntityBehavior<TState>(
         }
 
         ByteString state = StoredValues.Merge(codec, turn.State, codec.Encode(_state));
-        StoredValues.RequireCheckpointSize(id, state);
+        StoredValues.RequireCheckpointSize(id, state, "state");
         if (turn.State is not null || state != _initial)
         {
             turn.State = state;
@@ -110,8 +120,12 @@ internal sealed class EntityBehavior<TState>(
         return TurnResult.Handled;
     }
 
-    public void Send(string receiverKind, string receiverId, object command) =>
-        RequireTurn().Commands.Add(Pack(receiverKind, receiverId, command));
+    public void Send(string receiverKind, string receiverId, object command)
+    {
+        Turn turn = RequireTurn();
+        Envelope packed = Pack(receiverKind, receiverId, command) with { IsExempt = turn.IsInboxFull };
+        turn.Commands.Add(Envelopes.Traced(packed, Activity.Current));
+    }
 
     public void Schedule(string name, object command, DateTimeOffset dueAt) => RequireTurn().Reminders[name] =
         setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow());
@@ -120,14 +134,25 @@ internal sealed class EntityBehavior<TState>(
 
     public void Delete()
     {
-        Turn turn = RequireTurn();
-        turn.State = null;
+        RequireTurn().Delete();
         _state = codec.Read(_initial.Span);
-        turn.Reminders.Clear();
-        foreach (string name in turn.Before.Reminders.Keys)
+    }
+
+    private Activity? StartSpan(MessageHeader header)
+    {
+        // The actor may have been woken from code that belongs to another trace.
+        Activity.Current = null;
+        if (header.Trace is null)
         {
-            CancelReminder(name);
+            return null;
         }
+
+        var message = new Envelope(JobAddress.Of(kind, id), header.Type, [], Ask: 0)
+        {
+            Trace = header.Trace,
+            TraceState = header.TraceState,
+        };
+        return MessageSpans.Start(setting.Telemetry.Jobs.Activities, message);
     }
 
     private Envelope Pack(string receiverKind, string receiverId, object command)

@@ -25,7 +25,11 @@ internal static class EntityKind
         };
         if (activate is not null && added.Faults.IsEmpty)
         {
-            added = added with { Method = job => RunAsync((JobInstance)job) };
+            added = added with
+            {
+                Method = job => RunAsync((JobInstance)job),
+                FindConflict = setting => PartitionReader.FindConflictAsync(setting, kind, options.Partitions),
+            };
             for (int number = 0; number < options.Partitions; number++)
             {
                 options.Jobs.Declare(number.ToString(CultureInfo.InvariantCulture), new PartitionValue(number));

@@ -7,7 +7,7 @@ namespace ActorOrchestrator;
 /// <typeparam name="TState">The state of each.</typeparam>
 public sealed class EntityOptions<TState>
 {
-    internal EntityOptions() => Jobs.InboxLimit = 250_000;
+    internal EntityOptions() => Jobs.InboxLimit = Limits.EntityBacklog;
 
     /// <summary>Encodes a state in up to 256 KiB.</summary>
     /// <value>The default is JSON.</value>
@@ -30,7 +30,7 @@ public sealed class EntityOptions<TState>
     /// <value>The default is 30 seconds, which outlasts a failover; 1 millisecond to 1 day.</value>
     public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How many commands may wait for one entity before its callers are refused. One above 1 KiB counts as 4,
+    /// <summary>How many commands may wait for one entity before its senders are refused. One above 1 KiB counts as 4,
     /// 16 or 64.</summary>
     /// <value>The default is 10,000. At least 1.</value>
     public int InboxLimit { get; set; } = 10_000;

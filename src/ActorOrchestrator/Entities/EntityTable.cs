@@ -1,29 +1,30 @@
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Activates and passivates the entities of a partition, and runs their turns.</summary>
 /// <remarks>An entity is passivated only when all its turns are committed, so its next activation reads them.</remarks>
-internal sealed class EntityTable(PartitionContext context)
+internal sealed class EntityTable(PartitionContext context, PartitionReporter reporter)
 {
     // So a flooded entity is at most two commits ahead of the others.
     private const int MaxUncommittedTurns = 100;
 
+    // After so many, a busy entity makes room for those that wait.
+    private const int TurnsPerActivation = 100;
+
     private readonly TurnPlanner _planner = new(context.Keys, context.Number, context.Options);
     private readonly Dictionary<string, Entity> _entities = new(StringComparer.Ordinal);
-    private readonly Queue<Entity> _awaitingRoom = new();
-    private readonly LinkedList<(Entity Entity, TimeSpan Since)> _idle = [];
+    private readonly LinkedList<Entity> _awaitingRoom = [];
+    private readonly LinkedList<Entity> _idle = [];
     private readonly PriorityQueue<Entity, DateTimeOffset> _retries = new();
     private int _active;
 
     /// <summary>The finished turns, in the order in which they must be committed.</summary>
     public LinkedList<TurnChanges> Uncommitted { get; } = [];
 
-    /// <summary>The keys of <see cref="InboxKeys.FullMarker"/> that should exist.</summary>
-    public HashSet<string> Full { get; } = new(StringComparer.Ordinal);
+    public IEnumerable<Entity> All => _entities.Values;
 
     public bool HasRoom => _awaitingRoom.Count == 0;
 
@@ -31,8 +32,7 @@ internal sealed class EntityTable(PartitionContext context)
 
     public DateTimeOffset? NextRetry => _retries.TryPeek(out _, out DateTimeOffset time) ? time : null;
 
-    /// <summary>On the monotonic clock.</summary>
-    public TimeSpan? NextPassivation => _idle.First?.Value.Since + context.IdleTimeout;
+    public DateTimeOffset? NextPassivation => _idle.First?.Value.LastTurnAt + context.IdleTimeout;
 
     public void Add(StoredMessage command)
     {
@@ -44,9 +44,22 @@ internal sealed class EntityTable(PartitionContext context)
             _entities.Add(id, entity);
         }
 
+        bool wasWaiting = entity is { Phase: EntityPhase.Passive, Commands.Count: > 0 };
+        if (entity.Commands.Count == 0 && entity.LastTurnAt + context.IdleTimeout <= context.Now)
+        {
+            StopInstance(entity); // Its passivation has been waiting for a commit.
+        }
+
+        Count(entity, command, 1);
+        if (EntityOrders.Overtakes(command))
+        {
+            entity.Orders.Enqueue(command);
+            Advance(entity);
+            return;
+        }
+
         entity.Commands.AddLast(command);
-        ChangeWeight(entity, InboxKeys.WeightOf(command.Name));
-        if (entity.Commands.Count == 1)
+        if (!wasWaiting)
         {
             Advance(entity);
         }
@@ -57,18 +70,22 @@ internal sealed class EntityTable(PartitionContext context)
     {
         while (NextRetry <= context.Now)
         {
-            Advance(_retries.Dequeue());
+            // An order may have ended the wait already.
+            if (_retries.Dequeue() is { Commands.Count: > 0 } waiting)
+            {
+                Advance(waiting);
+            }
         }
 
         while (_idle.First is { } oldest
-            && (_active + _awaitingRoom.Count > context.MaxActive || NextPassivation <= context.Setting.Now))
+            && (_active + _awaitingRoom.Count > context.MaxActive || NextPassivation <= context.Now))
         {
-            Passivate(oldest.Value.Entity);
+            Passivate(oldest.Value);
         }
 
-        while (_active < context.MaxActive && _awaitingRoom.TryDequeue(out Entity? entity))
+        while (_active < context.MaxActive && _awaitingRoom.First is { } next)
         {
-            Load(entity);
+            Load(next.Value);
         }
     }
 
@@ -84,7 +101,12 @@ internal sealed class EntityTable(PartitionContext context)
         }
         else
         {
-            ChangeWeight(entity, -InboxKeys.WeightOf(changes.Turn.Entry.Name));
+            Count(entity, changes.Turn.Entry, -1);
+        }
+
+        if (changes.Discarded is { } discarded)
+        {
+            Count(entity, discarded, -1);
         }
 
         Advance(entity);
@@ -112,15 +134,27 @@ internal sealed class EntityTable(PartitionContext context)
     {
         foreach (Entity entity in _entities.Values)
         {
-            entity.StopInstance();
+            StopInstance(entity);
         }
     }
 
     private void Advance(Entity entity)
     {
         bool isCommitted = entity.UncommittedTurns == 0;
+        if (entity.Orders.Count > 0)
+        {
+            if (isCommitted)
+            {
+                ApplyOrder(entity);
+            }
+
+            return;
+        }
+
         switch (entity.Phase)
         {
+            case EntityPhase.Passive when !isCommitted:
+                break;
             case EntityPhase.Passive when entity.Commands.First is null:
                 _entities.Remove(entity.Id);
                 break;
@@ -129,32 +163,62 @@ internal sealed class EntityTable(PartitionContext context)
                 break;
             case EntityPhase.Passive:
                 entity.Phase = EntityPhase.AwaitingRoom;
-                _awaitingRoom.Enqueue(entity);
+                _awaitingRoom.AddLast(entity.Node);
+                Advance(entity);
                 break;
-            case EntityPhase.Failed when isCommitted:
+            case EntityPhase.AwaitingRoom when entity.NestedCalls > 0:
+                Load(entity); // Its callers may have all the room.
+                break;
+            case EntityPhase.Passivating when isCommitted:
                 Passivate(entity);
                 break;
             case EntityPhase.AwaitingCommit when isCommitted:
                 entity.Phase = EntityPhase.Ready;
-                Begin(entity);
+                Advance(entity);
+                break;
+            case EntityPhase.Ready when entity.Turns >= TurnsPerActivation && !HasRoom && _idle.Count == 0
+                && _active >= context.MaxActive:
+                BeginPassivation(entity);
+                Advance(entity);
                 break;
             case EntityPhase.Ready when entity.Commands.Count > 0 && entity.UncommittedTurns < MaxUncommittedTurns:
                 Begin(entity);
                 break;
-            case EntityPhase.Ready when isCommitted:
-                entity.IdleNode ??= _idle.AddLast((entity, context.Setting.Now));
+            case EntityPhase.Ready when isCommitted && entity.Node.List is null:
+                _idle.AddLast(entity.Node);
                 break;
         }
+    }
+
+    private void ApplyOrder(Entity entity)
+    {
+        TurnChanges changes = entity.Apply(entity.Orders.Dequeue(), _planner);
+        if (entity.Turn is { } running && running.Entry == changes.Discarded)
+        {
+            BeginPassivation(entity);
+        }
+
+        entity.UncommittedTurns++;
+        Uncommitted.AddLast(changes);
     }
 
     private void Load(Entity entity)
     {
         _active++;
+        entity.LeaveQueue();
+        entity.Turns = 0;
         entity.Phase = EntityPhase.Loading;
         context.Then(context.RetryAsync(() => context.Setting.Reads.GetAsync(context.Keys.Record(entity.Id))), OnRead);
 
         void OnRead(KeyValue? stored)
         {
+            if (entity.Commands.Count == 0)
+            {
+                BeginPassivation(entity); // Its command was discarded.
+                Advance(entity);
+                return;
+            }
+
             try
             {
                 entity.Record = EntityRecord.Of(stored);
@@ -170,8 +234,7 @@ internal sealed class EntityTable(PartitionContext context)
         }
     }
 
-    private static Turn NextTurn(Entity entity) =>
-        new(entity.Id, entity.Commands.First!.Value, entity.Record) { FollowsCommit = entity.UncommittedTurns == 0 };
+    private Turn NextTurn(Entity entity) => entity.TurnOf(entity.Commands.First!.Value, context.InboxLimit);
 
     private void Begin(Entity entity)
     {
@@ -180,7 +243,7 @@ internal sealed class EntityTable(PartitionContext context)
             return;
         }
 
-        EndIdling(entity);
+        entity.LeaveQueue();
         Turn turn = NextTurn(entity);
         if (entity.Id is "")
         {
@@ -188,9 +251,14 @@ internal sealed class EntityTable(PartitionContext context)
             return;
         }
 
-        if (entity.Record.HasCancelled(turn.Entry))
+        if (_planner.TryWithoutActor(turn) is { } changes)
         {
-            Finish(entity, _planner.Skip(turn));
+            if (turn.Entry.Header!.Type is EntityOrders.Delete)
+            {
+                StopInstance(entity);
+            }
+
+            Finish(entity, changes);
             return;
         }
 
@@ -198,10 +266,12 @@ internal sealed class EntityTable(PartitionContext context)
         {
             LossSignal stopped = context.Setting.NewSignal();
             entity.Instance = (context.Activate(entity.Id, stopped.Token), stopped);
+            context.Setting.Telemetry.Jobs.EntityActivated(context.Kind);
         }
 
         entity.Phase = EntityPhase.Handling;
         entity.Turn = turn;
+        turn.BeganAt = context.Now;
         Task<TurnResult> handling = entity.Instance.Value.Code.HandleAsync(turn)
             .WaitAsync(context.Options.DeliveryTimeout ?? Timeout.InfiniteTimeSpan, context.Job.Time, default);
         context.Then(handling, result => OnHandled(entity, turn, result), fault => OnThrown(entity, turn, fault));
@@ -218,7 +288,7 @@ internal sealed class EntityTable(PartitionContext context)
         entity.Phase = result is TurnResult.NeedsCommit ? EntityPhase.AwaitingCommit : EntityPhase.Ready;
         if (result is TurnResult.NeedsNewInstance)
         {
-            entity.StopInstance();
+            StopInstance(entity);
         }
 
         if (result is not TurnResult.Handled)
@@ -243,24 +313,16 @@ internal sealed class EntityTable(PartitionContext context)
 
     private void OnThrown(Entity entity, Turn turn, Exception fault)
     {
-        if (entity.Turn != turn)
+        if (entity.Turn == turn)
         {
-            return;
+            reporter.OnThrown(turn, fault);
+            Fail(entity, turn, fault);
         }
-
-        // A call's exception goes to its caller, and is often an ordinary refusal.
-        if (turn.Entry.Header!.Callers is null)
-        {
-            context.Setting.Telemetry.Jobs.Failed("AO-JOB-0331", JobAddress.Of(context.Kind, entity.Id), fault);
-        }
-
-        Fail(entity, turn, fault);
     }
 
     private void Fail(Entity entity, Turn turn, Exception fault)
     {
-        entity.StopInstance();
-        entity.Phase = EntityPhase.Failed;
+        BeginPassivation(entity);
         Finish(entity, _planner.Fail(turn, fault, context.Now));
     }
 
@@ -268,6 +330,8 @@ internal sealed class EntityTable(PartitionContext context)
     {
         entity.Commands.RemoveFirst();
         entity.Record = changes.After;
+        entity.Turns++;
+        entity.LastTurnAt = context.Now;
         entity.UncommittedTurns++;
         Uncommitted.AddLast(changes);
         Advance(entity);
@@ -276,30 +340,46 @@ internal sealed class EntityTable(PartitionContext context)
     private void Passivate(Entity entity)
     {
         _active--;
-        EndIdling(entity);
-        entity.StopInstance();
+        entity.LeaveQueue();
+        StopInstance(entity);
         entity.Record = EntityRecord.None;
         entity.Phase = EntityPhase.Passive;
         Advance(entity);
     }
 
-    private void EndIdling(Entity entity)
+    private void BeginPassivation(Entity entity)
     {
-        if (entity.IdleNode is { } node)
-        {
-            _idle.Remove(node);
-            entity.IdleNode = null;
-        }
+        StopInstance(entity);
+        entity.Phase = EntityPhase.Passivating;
     }
 
-    private void ChangeWeight(Entity entity, int change)
+    private void StopInstance(Entity entity)
     {
+        if (entity.Instance is var (code, stopped))
+        {
+            stopped.Fire(isUrgent: false);
+            code.Stop();
+            context.Setting.Telemetry.Jobs.EntityPassivated(context.Kind);
+        }
+
+        entity.Instance = null;
+        entity.Turn = null;
+    }
+
+    /// <param name="change">1 for a new command, and -1 for one that etcd no longer has.</param>
+    private void Count(Entity entity, StoredMessage command, int change)
+    {
+        if (command.Header?.Callers?.Count > 0)
+        {
+            entity.NestedCalls += change;
+        }
+
         bool wasFull = entity.Weight >= context.InboxLimit;
-        entity.Weight += change;
+        entity.Weight += change * InboxKeys.WeightOf(command.Name);
         bool isFull = entity.Weight >= context.InboxLimit;
         if (isFull != wasFull)
         {
-            Full.SymmetricExceptWith([context.Keys.Inbox.FullMarker(context.Kind, EntityHash.Of(entity.Id))]);
+            reporter.MarkFull(entity.Id, isFull);
         }
     }
 }

@@ -1,3 +1,5 @@
+using Akka.Actor;
+
 namespace ActorOrchestrator;
 
 /// <summary>Calls and reads the entities of one kind, from any process. Thread-safe.</summary>
@@ -23,6 +25,17 @@ public interface IEntities<TState>
     /// <returns>False if the id was repeated.</returns>
     Task<bool> EnqueueAsync(string entityId, object command, string? id = null, CancellationToken cancel = default);
 
+    /// <summary>Removes the state and the reminders after the commands that are waiting, without running the actor. It
+    /// works while inboxes are full, and while etcd is nearly full. Dead letters stay.</summary>
+    /// <returns>False if the entity had neither.</returns>
+    Task<bool> DeleteAsync(string entityId, CancellationToken cancel = default);
+
+    /// <summary>A reference for <c>Tell</c> and <c>Ask</c>, which stays valid when the entity is passivated or moves.
+    /// </summary>
+    /// <remarks>A message with a sender is a call without an id. The sender gets the reply, <c>Done</c> for none, or a
+    /// <c>Status.Failure</c>. Any other message is enqueued, and a refusal is only logged.</remarks>
+    IActorRef RefOf(string entityId);
+
     /// <summary>Reads the committed state without activating the entity. Commands may still wait for it.</summary>
     /// <returns>The default value if the entity has no state.</returns>
     Task<TState?> GetStateAsync(string entityId, CancellationToken cancel = default);
@@ -33,7 +46,11 @@ public interface IEntities<TState>
     /// <param name="cancel">Stops waiting.</param>
     Task<ImmutableArray<string>> ListPageAsync(int limit, string? after = null, CancellationToken cancel = default);
 
-    /// <summary>Reads a page of the dead letters of all entities of the kind, oldest first.</summary>
+    /// <summary>Reads an entity's waiting commands, reminders and dead letters, without activating it.</summary>
+    Task<InboxStatus> GetInboxAsync(string entityId, CancellationToken cancel = default);
+
+    /// <summary>Reads a page of the dead letters of the kind. Those of one entity are together, oldest first.
+    /// </summary>
     /// <param name="limit">1 to 100. A shorter page is the last one.</param>
     /// <param name="after">The last <see cref="InboxEntry.Key"/> of the previous page.</param>
     /// <param name="cancel">Stops waiting.</param>
@@ -44,7 +61,7 @@ public interface IEntities<TState>
     /// <returns>How many.</returns>
     Task<int> RetryDeadLettersAsync(string? key = null, CancellationToken cancel = default);
 
-    /// <summary>Deletes the dead letter with a key, or all of them.</summary>
+    /// <summary>Deletes the dead letter or the waiting command with a key, or else all dead letters.</summary>
     /// <returns>How many.</returns>
     Task<int> DiscardDeadLettersAsync(string? key = null, CancellationToken cancel = default);
 }

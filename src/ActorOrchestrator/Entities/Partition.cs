@@ -1,7 +1,4 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Context.Telemetry;
-using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
@@ -14,13 +11,14 @@ internal sealed class Partition(PartitionContext context)
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MinWait = TimeSpan.FromMilliseconds(1);
 
-    private readonly EntityTable _entities = new(context);
+    private readonly PartitionReporter _reporter = new(context);
     private readonly DueReminders _reminders = new(context);
-    private readonly HashSet<string> _storedFull = new(StringComparer.Ordinal);
     private TimeSpan? _wakeAt;
     private TimeSpan? _stopAt;
     private bool _isOpen;
     private bool _isCommitting;
+
+    private EntityTable Table => field ??= new(context, _reporter);
 
     private JobInstance Job => context.Job;
 
@@ -30,25 +28,27 @@ internal sealed class Partition(PartitionContext context)
     {
         using ITimer timer = Job.Time.CreateTimer(
             _ => context.Post(() => _wakeAt = null), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        var reader = new PartitionReader(context, Table.Add);
         context.AfterActions = () => Advance(timer);
 
         // The other half of the time is for the last commits.
         Job.Stopping.UnsafeRegister(_ => context.Post(() => _stopAt = Now + (context.Options.StopTimeout / 2)), null);
         Job.Lost.UnsafeRegister(_ => context.Post(Job.Lost.ThrowIfCancellationRequested), null);
-        var reader = new PartitionReader(context, _entities.Add);
-        context.Then(context.RetryAsync(reader.OpenAsync), markers =>
+        context.Then(context.RetryAsync(reader.OpenAsync), stored =>
         {
             _isOpen = true;
-            _storedFull.UnionWith(markers);
+            _reporter.Adopt(stored.Markers, stored.Report);
             context.Then(context.RetryAsync(reader.FollowAsync), _ => throw new ObjectDisposedException("etcd"));
         });
+        context.Setting.ClockListeners[this] = () => context.Post(() => _wakeAt = null);
         try
         {
             await context.Ended.Task.ConfigureAwait(true);
         }
         finally
         {
-            _entities.StopInstances();
+            context.Setting.ClockListeners.TryRemove(this, out _);
+            Table.StopInstances();
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class Partition(PartitionContext context)
         TimeSpan wait = MaxWait;
         if (_stopAt <= Now)
         {
-            _entities.StopInstances();
+            Table.StopInstances();
         }
         else if (_stopAt is { } stopAt)
         {
@@ -73,7 +73,7 @@ internal sealed class Partition(PartitionContext context)
             Commit();
         }
 
-        if (_stopAt is not null && !_isCommitting && !_entities.IsHandling)
+        if (_stopAt is not null && !_isCommitting && !Table.IsHandling)
         {
             context.Ended.TrySetResult();
         }
@@ -87,34 +87,28 @@ internal sealed class Partition(PartitionContext context)
     /// <returns>The time until more is due.</returns>
     private TimeSpan RunDueWork()
     {
-        _entities.Advance();
+        Table.Advance();
+        _reporter.ReportIfDue(Table.All);
 
         // Otherwise a million reminders for the same time would all be in memory.
         DateTimeOffset? nextRead = null;
-        if (_entities.HasRoom)
+        if (Table.HasRoom)
         {
             _reminders.ReadIfDue();
             nextRead = _reminders.NextRead;
         }
 
         DateTimeOffset now = context.Now;
-        TimeSpan?[] waits = [MaxWait, nextRead - now, _entities.NextRetry - now, _entities.NextPassivation - Now];
+        TimeSpan?[] waits = [MaxWait, nextRead - now, Table.NextRetry - now, Table.NextPassivation - now];
         return waits.Min()!.Value;
     }
 
     private void Commit()
     {
         var batch = new PartitionBatch();
-        string? marker = _entities.Full.FirstOrDefault(key => !_storedFull.Contains(key))
-            ?? _storedFull.FirstOrDefault(key => !_entities.Full.Contains(key));
-        if (marker is not null)
-        {
-            ByteString? value = _storedFull.Contains(marker) ? null : ByteString.Empty;
-            batch.TryAdd(new(StringComparer.Ordinal) { [marker] = value }, commands: []);
-        }
-
+        _reporter.AddTo(batch);
         _reminders.AddTo(batch);
-        LinkedListNode<TurnChanges>? next = _entities.Uncommitted.First;
+        LinkedListNode<TurnChanges>? next = Table.Uncommitted.First;
         while (next is not null && batch.TryAdd(next.Value))
         {
             next = next.Next;
@@ -123,7 +117,7 @@ internal sealed class Partition(PartitionContext context)
         if (!batch.IsEmpty)
         {
             _isCommitting = true;
-            context.Then(TrySaveAsync(batch), refusal => OnAnswered(batch, marker, refusal));
+            context.Then(TrySaveAsync(batch), refusal => OnAnswered(batch, refusal));
         }
     }
 
@@ -140,18 +134,18 @@ internal sealed class Partition(PartitionContext context)
         }
     }
 
-    private void OnAnswered(PartitionBatch batch, string? marker, JobException? refusal)
+    private void OnAnswered(PartitionBatch batch, JobException? refusal)
     {
         _isCommitting = false;
         if (refusal is null)
         {
-            _storedFull.SymmetricExceptWith(marker is null ? [] : [marker]);
+            _reporter.OnCommitted(batch);
             _reminders.OnCommitted();
             batch.Turns.ForEach(OnCommitted);
         }
         else if (batch.Turns is [var only])
         {
-            _entities.OnRefused(only.Turn, refusal);
+            Table.OnRefused(only.Turn, refusal);
         }
         else
         {
@@ -161,16 +155,7 @@ internal sealed class Partition(PartitionContext context)
 
     private void OnCommitted(TurnChanges changes)
     {
-        _entities.OnCommitted(changes);
+        Table.OnCommitted(changes);
         _reminders.ReadNoLaterThan(changes.DueAt);
-        JobTelemetry telemetry = context.Setting.Telemetry.Jobs;
-        if (changes.Failed is not { } failed)
-        {
-            telemetry.CountCommand(context.Kind, "acknowledged");
-            return;
-        }
-
-        string entity = $"{context.Kind}/{IdText.Escape(changes.Turn.Entity)}";
-        JobInbox.ReportFailure(telemetry, context.Kind, entity, failed);
     }
 }

@@ -37,6 +37,8 @@ internal sealed class PartitionContext(JobInstance job, int partitions, JobOptio
 
     public EntityKeys Keys { get; } = new(new JobKeys(job.Setting.Reserved.Root).Inbox, job.Address.Kind);
 
+    public string ReportKey => Keys.Reports + job.Id;
+
     public required int MaxActive { get; init; }
 
     public required int InboxLimit { get; init; }

@@ -1,7 +1,10 @@
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Entities;
 
@@ -17,35 +20,56 @@ internal sealed class PartitionReader(PartitionContext context, Action<StoredMes
 
     /// <summary>Stores the layout, or checks the stored one. With another, two partitions could own one entity.
     /// </summary>
-    /// <returns>The partition's keys of <see cref="InboxKeys.FullMarker"/>.</returns>
-    /// <exception cref="JobException">The stored layout differs, or lacks this partition.</exception>
-    public async Task<IEnumerable<string>> OpenAsync()
+    /// <returns>Null if they are equal.</returns>
+    public static async Task<string?> FindConflictAsync(OrchestratorSetting setting, string kind, int partitions)
     {
-        string key = context.Keys.Layout;
-        string own = EntityKeys.LayoutOf(context.Partitions);
-        var store = new EtcdCommitStore(Etcd);
-        var markers = KeyRange.Between(
-            Inbox.FullMarker(context.Kind, context.FirstHash), Inbox.FullMarker(context.Kind, context.EndHash));
-        TxnResponse read =
-            await store.TxnAsync(new() { Success = { Op.Get(key), Op.Get(markers) } }).ConfigureAwait(false);
+        var keys = new JobKeys(setting.Reserved.Root);
+        string key = keys.Inbox.EntityLayout(kind);
+        string own = EntityKeys.LayoutOf(partitions);
+        var store = new EtcdCommitStore(setting.Etcd);
+        RequestOp countJobs = TxnParts.Count(KeyRange.Prefix($"{JobKeys.PrefixOf(keys.Specs)}{kind}/"));
+        TxnResponse read = await store.TxnAsync(new() { Success = { Op.Get(key), countJobs } }).ConfigureAwait(false);
         if (read.Responses[0].ResponseRange.Kvs is not [var layout])
         {
-            var create = new TxnRequest { Compare = { Guard.IsAbsent(key) }, Success = { Op.Put(key, own) } };
-            await store.TxnAsync(create).ConfigureAwait(false);
-            return await OpenAsync().ConfigureAwait(false);
+            // Partitions are declared after the layout, and would replace the values of jobs with their ids.
+            if (read.Responses[1].ResponseRange.Count > 0)
+            {
+                return $"{kind} is stored as a kind of jobs, whose checkpoints entities do not read. Give the entities "
+                    + "another name, and copy the states to them with commands.";
+            }
+
+            await store.TxnAsync(new()
+            {
+                Compare = { Guard.IsAbsent(key) },
+                Success = { Op.Put(key, own), Op.Delete(keys.Inbox.UnhostedMarker(kind)) },
+            }).ConfigureAwait(false);
+            return await FindConflictAsync(setting, kind, partitions).ConfigureAwait(false);
         }
 
         string stored = layout.Value.ToStringUtf8();
-        bool isPartition = context.Options.Declared.ContainsKey(context.Job.Id);
-        if (!isPartition || !stored.Equals(own, StringComparison.Ordinal))
+        return stored.Equals(own, StringComparison.Ordinal)
+            ? null
+            : $"The entities of {kind} are stored as {stored}, but this process has {own}. Set "
+                + "Partitions to the stored number.";
+    }
+
+    /// <returns>What the previous owner has left for the <see cref="PartitionReporter"/>.</returns>
+    /// <exception cref="JobException">The stored layout differs, or lacks this partition.</exception>
+    public async Task<(IList<KeyValue> Markers, KeyValue? Report)> OpenAsync()
+    {
+        string? conflict = context.Options.Declared.ContainsKey(context.Job.Id)
+            ? await FindConflictAsync(context.Setting, context.Kind, context.Partitions).ConfigureAwait(false)
+            : $"This process has {context.Partitions} partitions of {context.Kind}, and this job is none of them.";
+        if (conflict is not null)
         {
-            throw new JobException(
-                "AO-JOB-0303",
-                $"The entities of {context.Kind} are stored as {stored}, but this is partition {context.Job.Id} of "
-                + $"{own}. Set Partitions to the stored number, and delete the jobs from that number on.");
+            throw new JobException("AO-JOB-0303", conflict);
         }
 
-        return read.Responses[1].ResponseRange.Kvs.Select(marker => marker.Key.ToStringUtf8());
+        var markers = KeyRange.Between(
+            Inbox.FullMarker(context.Kind, context.FirstHash), Inbox.FullMarker(context.Kind, context.EndHash));
+        var request = new TxnRequest { Success = { Op.Get(markers), Op.Get(context.ReportKey) } };
+        TxnResponse read = await new EtcdCommitStore(Etcd).TxnAsync(request).ConfigureAwait(false);
+        return (read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault());
     }
 
     /// <summary>Posts each command once, in the order of their commits. It can be called again after a failure.

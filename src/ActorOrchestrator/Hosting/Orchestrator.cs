@@ -215,7 +215,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     private void StartJobs(ActorSystem system)
     {
-        JobRefs refs = Sender.Refs = new JobRefs(system, Setting, Sender);
+        JobRefs refs = Sender.Refs = new JobRefs(
+            system, Setting, (to, message, onOutcome, onReply) => Sender.Send(to, message, onOutcome, onReply, default));
         foreach (JobKind leader in Setting.Options.LeaderActors)
         {
             var address = JobAddress.OfLeaderActor(leader.Name);

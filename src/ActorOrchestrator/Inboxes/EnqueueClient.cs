@@ -17,6 +17,7 @@ internal sealed class EnqueueClient(
     TaskCreationOptions continuations)
 {
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
+    private const double MaxShareForExistingEntities = 0.9;
 
     private readonly InboxGate _gate = new(store, layout, time, limits.TotalInboxLimit, continuations);
     private long _requests;
@@ -44,9 +45,7 @@ internal sealed class EnqueueClient(
             SeenKey = layout.Inbox.Seen(message.To, seenName),
             HasId = message.Reminder is null && (message.IsCall || (message.Id ?? retriedId) is not null),
             PointerKey = message.Reminder is { } name ? layout.Inbox.ReminderPointer(message.To, name) : null,
-            FullKey = message.Entity is { } entity && revived is null
-                ? layout.Inbox.FullMarker(message.To.Kind, EntityHash.Of(entity))
-                : null,
+            FullKey = revived is null ? layout.Inbox.FullMarker(message) : null,
         };
         Exception? refusal = Committer.Add(part);
         return refusal is null ? part.Done.Task.WaitAsync(cancel) : Task.FromException<bool>(refusal);
@@ -99,7 +98,13 @@ internal sealed class EnqueueClient(
             part.Refusal = _gate.TryReserve(new InboxDemand(path, part.Unreserved, part.Options.InboxLimit)
             {
                 Reminders = part.Message.Reminder is null ? 0 : 1,
+                MaxStoreShare = path.IsEntities ? MaxShareForExistingEntities : StoreUsage.NearlyFullShare,
             });
+            if (part.FullKey is not null && _gate.IsStoreNearlyFull)
+            {
+                part.RequiredRecord = layout.Inbox.EntityRecord(path.Kind, part.Message.Entity!);
+            }
+
             if (part.Refusal is not null && part.Message is { Id: null, Reminder: null })
             {
                 part.Done.TrySetException(part.Refusal);
@@ -168,6 +173,12 @@ internal sealed class EnqueueClient(
             request.Compare.Add(Guard.IsAbsent(part.FullKey));
         }
 
+        if (part.RequiredRecord is { } record)
+        {
+            request.Compare.Add(Guard.CreateRevision(KeyRange.Single(record)).NotEqualTo(0));
+            request.Failure.Add(TxnParts.Read(EtcdKey.Of(record)));
+        }
+
         var txn = new InboxTxn(layout.Inbox, request);
         txn.RequireTail(part.Tail!, part.ClosesSegment);
         if (message.Reminder is null)
@@ -220,10 +231,9 @@ internal sealed class EnqueueClient(
             return;
         }
 
-        if (part.FullKey is not null && found.ContainsKey(part.FullKey))
+        if (part.FindRefusalOfEntity(found) is { } refusal)
         {
-            part.Done.TrySetException(new JobException(
-                "AO-JOB-0330", $"The inbox of {path.Kind}/{part.Message.Entity} has reached its limit (InboxLimit)."));
+            part.Done.TrySetException(refusal);
             return;
         }
 
@@ -273,8 +283,11 @@ internal sealed class EnqueueClient(
         /// <summary>The key that has the reminder's name; null for a command.</summary>
         public required string? PointerKey { get; init; }
 
-        /// <summary>See <see cref="InboxKeys.FullMarker"/>. Null unless it is a new command for an entity.</summary>
+        /// <summary>The marker of a full inbox. Null unless it is a new command for an entity.</summary>
         public required string? FullKey { get; init; }
+
+        /// <summary>The key of its entity, if the store has no room for new ones.</summary>
+        public string? RequiredRecord { get; set; }
 
         public string ContestedKey => PointerKey ?? Revived?.Key.ToStringUtf8() ?? SeenKey;
 
@@ -288,7 +301,7 @@ internal sealed class EnqueueClient(
         public bool IsInFlight { get; set; }
 
         /// <summary>The weight for which it still needs room. A dead letter has its room.</summary>
-        public int Unreserved { get; set; } = Revived is null ? Message.Weight : 0;
+        public int Unreserved { get; set; } = Revived is null && !Message.IsExempt ? Message.Weight : 0;
 
         public InboxTail? Tail { get; set; }
 
@@ -305,6 +318,17 @@ internal sealed class EnqueueClient(
         public JobException? Refusal { get; set; }
 
         public bool OnlyLooks => Refusal is not null;
+
+        public JobException? FindRefusalOfEntity(Dictionary<string, KeyValue> found)
+        {
+            if (FullKey is not null && found.ContainsKey(FullKey))
+            {
+                return InboxGate.FullEntity(Message);
+            }
+
+            bool isNew = !OnlyLooks && RequiredRecord is not null && !found.ContainsKey(RequiredRecord);
+            return isNew ? InboxGate.NoRoomForEntity(Message) : null;
+        }
 
         public RememberedId RememberedFrom(DateTimeOffset now)
         {

@@ -12,7 +12,8 @@ namespace ActorOrchestrator.Inboxes;
 internal sealed class InboxClient(
     IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
 {
-    private const int EntriesShown = 50;
+    public const int EntriesShown = 50;
+
     private const int InboxesAtOnce = 25;
 
     // A page of the largest dead letters from each of them is within what may wait to be stored.
@@ -28,6 +29,12 @@ internal sealed class InboxClient(
     public InboxRepairClient Repairs { get; } = new(etcd, layout, time, encoder, sender);
 
     public EnqueueClient Sender => sender;
+
+    public IEtcdClient Etcd => etcd;
+
+    public TimeProvider Time => time;
+
+    public MessageEncoder Encoder => encoder;
 
     public InboxKeys Keys => layout.Inbox;
 
@@ -174,7 +181,7 @@ internal sealed class InboxClient(
         }
     }
 
-    private static RequestOp First(KeyRange range, int limit, bool isKeysOnly = false) =>
+    public static RequestOp First(KeyRange range, int limit, bool isKeysOnly = false) =>
         Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = limit, KeysOnly = isKeysOnly });
 
     private RequestOp[] OwnerReads(JobAddress path) =>

@@ -216,6 +216,15 @@ internal sealed class InboxCommit(
 
     private Outcome OnGuardsFailed(Dictionary<string, KeyValue> found)
     {
+        OutgoingMessage? refused = changes.Messages.FirstOrDefault(
+            message => context.Keys.FullMarker(message) is { } marker && found.ContainsKey(marker));
+        if (refused is not null)
+        {
+            IsReady = false;
+            Refusal = InboxGate.FullEntity(refused);
+            return Outcome.Retry;
+        }
+
         if (RequiredEntry is not { } required || found.ContainsKey(required))
         {
             Learn(found);
@@ -265,6 +274,7 @@ internal sealed class InboxCommit(
             if (message.Reminder is not { } name)
             {
                 InboxTail tail = _tails.Find(one => one.Path == message.To).Tail;
+                txn.RequireRoom(message);
                 txn.AddCommand(message, tail.Segment);
             }
             else if (!name.Equals(superseded, StringComparison.Ordinal))
@@ -370,8 +380,14 @@ internal sealed class InboxCommit(
                select new InboxDemand(same.Key, weight, context.LimitOf(same.Key))
                {
                    Reminders = same.Count(message => message.Reminder is not null),
+                   MaxStoreShare = context.MaxStoreShareOf(path, same.Key),
                },
         ];
+        if (Array.Exists(demands, demand => demand.MaxStoreShare is not null))
+        {
+            await gate.CheckSpaceAsync(context.Loop.Setting.Options.AssumedQuotaBytes).ConfigureAwait(false);
+        }
+
         Dictionary<JobAddress, InboxTail?> tails = await gate.PrepareAsync(demands).ConfigureAwait(false);
         _tails.Clear();
         foreach (InboxDemand demand in demands)

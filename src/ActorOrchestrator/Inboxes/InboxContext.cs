@@ -36,10 +36,14 @@ internal sealed class InboxContext(LoopContext loop, ICommitStore store, IInboxL
     }
 
     /// <summary>The weight up to which saves may fill an inbox.</summary>
-    public long LimitOf(JobAddress receiver)
-    {
-        string name = receiver.Kind;
-        JobKind kind = loop.Setting.Options.Jobs.First(added => added.Name.Equals(name, StringComparison.Ordinal));
-        return HeadroomOfSaves * kind.Options.InboxLimit;
-    }
+    public long LimitOf(JobAddress receiver) => HeadroomOfSaves * KindOf(receiver).Options.InboxLimit;
+
+    /// <summary>A job could create entities until the store is full. A partition only continues accepted work.
+    /// </summary>
+    public double? MaxStoreShareOf(JobAddress sender, JobAddress receiver) =>
+        receiver.IsEntities && !loop.Setting.Options.Jobs.Exists(kind => kind.IsPartition(sender))
+            ? StoreUsage.NearlyFullShare
+            : null;
+
+    private JobKind KindOf(JobAddress job) => ChangeEncoder.KindOf(job.Kind, loop.Setting.Options.Jobs);
 }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -14,19 +15,23 @@ internal sealed class InboxGate(
     ICommitStore store, IInboxLayout layout, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
 {
     private const string Weights = "A message above 1 KiB counts as 4, 16 or 64.";
+    private const string StoreFull =
+        "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints. Handled "
+        + "commands stay in its history: start etcd with --auto-compaction-retention=5m, or run ao store "
+        + "reclaim. If it is older than 3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
+
     private const int MaxTargets = 100_000;
     private const int SegmentWeight = 32;
-    private const int WeightBetweenSpaceChecks = 1_024;
-
-    private static readonly TimeSpan FullStoreAge = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly SharedTxnClient _shared = new(store, layout.PutMarker, continuations);
     private readonly Dictionary<string, Target> _targets = new(StringComparer.Ordinal);
     private readonly Allowance _total = new();
+    private readonly SpaceEstimate _space = new();
     private Task _totalCount = Task.CompletedTask;
-    private long _weightSinceSpaceCheck = WeightBetweenSpaceChecks;
-    private TimeSpan? _foundFullAt;
+
+    /// <summary>As of the last <see cref="CheckSpaceAsync"/>.</summary>
+    public bool IsStoreNearlyFull => _space.IsNearlyFull;
 
     private TimeSpan Now => time.GetElapsedTime(0);
 
@@ -48,26 +53,25 @@ internal sealed class InboxGate(
         return demands.Zip(tails).ToDictionary(pair => pair.First.Path, pair => pair.Second);
     }
 
-    /// <summary>Asks how full etcd is, if that is due. From then on <see cref="TryReserve"/> refuses what would take
-    /// the last fifth of its quota.</summary>
+    /// <summary>Asks how full etcd is, if that is due, for <see cref="InboxDemand.MaxStoreShare"/>.</summary>
     /// <param name="assumedQuotaBytes">For an etcd that does not report its quota.</param>
     public async ValueTask CheckSpaceAsync(long assumedQuotaBytes)
     {
         lock (_lock)
         {
-            if (_weightSinceSpaceCheck < WeightBetweenSpaceChecks && !(Now - _foundFullAt >= FullStoreAge))
+            if (!_space.NeedsCheck(Now))
             {
                 return;
             }
         }
 
-        bool isFull = false;
+        StoreUsage? usage = null;
         try
         {
             StatusResponse status = await store.StatusAsync().ConfigureAwait(false);
 
             var quota = new StoreQuota(store, layout.Inbox.Quota, assumedQuotaBytes);
-            isFull = (await quota.UsageOfAsync(status).ConfigureAwait(false)).IsNearlyFull;
+            usage = await quota.UsageOfAsync(status).ConfigureAwait(false);
         }
         catch (EtcdException)
         {
@@ -76,7 +80,7 @@ internal sealed class InboxGate(
 
         lock (_lock)
         {
-            (_weightSinceSpaceCheck, _foundFullAt) = (0, isFull ? Now : null);
+            _space.OnChecked(usage, Now);
         }
     }
 
@@ -100,7 +104,7 @@ internal sealed class InboxGate(
             }
 
             target.AddedReminders += demand.Reminders;
-            _weightSinceSpaceCheck += weight;
+            _space.Spend(demand);
             return null;
         }
     }
@@ -150,6 +154,12 @@ internal sealed class InboxGate(
     public static JobException BeingDeleted(JobAddress path) =>
         new("AO-JOB-0301", $"The job {path.Kind}/{path.Id} is being deleted.");
 
+    public static JobException FullEntity(OutgoingMessage message) =>
+        new("AO-JOB-0330", $"The inbox of {message.To.Kind}/{message.Entity} has reached its limit (InboxLimit).");
+
+    public static JobException NoRoomForEntity(OutgoingMessage message) =>
+        new("AO-JOB-0330", $"There is no room for the new entity {message.To.Kind}/{message.Entity}: {StoreFull}");
+
     // Of several that await one task, all but the first continue on the thread pool, and so would leave a simulation.
     private static Task Join(Task shared) => shared.ContinueWith(
         static done => done, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
@@ -191,11 +201,7 @@ internal sealed class InboxGate(
                 + $"Only jobs that keep up with their commands take more of them. {Weights}";
         }
 
-        return _foundFullAt is null
-            ? null
-            : "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints. Handled "
-                + "commands stay in its history: start etcd with --auto-compaction-retention=5m, or run ao store "
-                + "reclaim. If it is older than 3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
+        return _space.Share >= demand.MaxStoreShare ? StoreFull : null;
     }
 
     private Target TargetOf(JobAddress path)
@@ -290,8 +296,15 @@ internal sealed class InboxGate(
         if (needsCount)
         {
             RequestOp reminders = TxnParts.Count(layout.Inbox.Entries(path, InboxKeys.Reminders));
-            var read = new TxnRequest { Success = { Counts(path), reminders } };
-            counts = [.. (await store.TxnAsync(read).ConfigureAwait(false)).Responses];
+            RequestOp known = TxnParts.Count(KeyRange.Single(layout.Inbox.EntityLayout(path.Kind)));
+            var read = new TxnRequest { Success = { known, Counts(path), reminders } };
+            TxnResponse found = await store.TxnAsync(read).ConfigureAwait(false);
+            counts = [.. found.Responses.Skip(1)];
+            if (found.Responses[0].ResponseRange.Count == 0)
+            {
+                RequestOp mark = Op.Put(layout.Inbox.UnhostedMarker(path.Kind), "");
+                await store.TxnAsync(new TxnRequest { Success = { mark } }).ConfigureAwait(false);
+            }
         }
 
         OnProbed(target, InboxTail.OfEntities, counts);

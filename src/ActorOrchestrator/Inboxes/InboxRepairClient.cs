@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -8,7 +9,7 @@ namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Retries and discards the entries of one inbox for an operator. Thread-safe.</summary>
 /// <remarks>The job may be running. Its owner learns of a change from its watch, and its commits require that their
-/// command still exists. A discard puts no key, so it works while etcd is full.</remarks>
+/// command still exists. A discard deletes without a put, so it works while etcd is full.</remarks>
 internal sealed class InboxRepairClient(
     IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
 {
@@ -31,9 +32,10 @@ internal sealed class InboxRepairClient(
     }
 
     /// <summary>Makes dead letters the newest entries, in the order in which they were first stored.</summary>
-    public Task<int> RetryAsync(JobAddress path, string? key, CancellationToken cancel)
+    /// <param name="entity">Without a key, limits it to the dead letters of one entity.</param>
+    public Task<int> RetryAsync(JobAddress path, string? key, CancellationToken cancel, string? entity = null)
     {
-        return ForDeadLettersAsync(path, key, RetryPageAsync, cancel);
+        return ForDeadLettersAsync(path, key, entity, RetryPageAsync, cancel);
 
         async Task<int> RetryPageAsync(IList<KeyValue> page)
         {
@@ -85,23 +87,39 @@ internal sealed class InboxRepairClient(
     }
 
     /// <summary>Deletes the entry with a key, whatever its state, or else all dead letters.</summary>
-    public async Task<int> DiscardAsync(JobAddress path, string? key, CancellationToken cancel)
+    /// <inheritdoc cref="RetryAsync" path="/param"/>
+    public async Task<int> DiscardAsync(JobAddress path, string? key, CancellationToken cancel, string? entity = null)
     {
-        // In this order, an entry that becomes a dead letter meanwhile is found too. A partition does not
-        // notice that a waiting command is gone, and would still handle it.
+        // In this order, an entry that becomes a dead letter meanwhile is found too. Only its partition can
+        // remove the waiting command of an entity.
         if (key is not null && !path.IsEntities && await DiscardWaitingAsync(path, key, cancel).ConfigureAwait(false))
         {
             return 1;
         }
 
-        return await ForDeadLettersAsync(path, key, DiscardPageAsync, cancel).ConfigureAwait(false);
+        return await ForDeadLettersAsync(path, key, entity, DiscardPageAsync, cancel).ConfigureAwait(false);
 
         async Task<int> DiscardPageAsync(IList<KeyValue> page)
         {
             var request = new TxnRequest { Success = { page.Select(kv => Op.Txn(RemovalOf(path, kv))) } };
             await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+            await Task.WhenAll(page.Select(kv => ReleaseNameAsync(path, EntryOf(kv), cancel))).ConfigureAwait(false);
             return page.Count;
         }
+    }
+
+    /// <summary>If a discarded entry is the reminder of an entity, has its partition remove it from the entity's key.
+    /// </summary>
+    public Task ReleaseNameAsync(JobAddress path, StoredMessage entry, CancellationToken cancel)
+    {
+        if (entry.Header is not { Entity: { } entity, Reminder: not null })
+        {
+            return Task.CompletedTask;
+        }
+
+        Envelope order = EntityOrders.Of(path.Kind, entity, EntityOrders.CancelReminder, entry.Id);
+        OutgoingMessage message = encoder.Command(order, id: null, time.GetUtcNow(), span: null);
+        return sender.SendAsync(message, new JobOptions(), revived: null, cancel);
     }
 
     private static RangeRequest RequestOf(KeyRange range, int limit) =>
@@ -150,10 +168,11 @@ internal sealed class InboxRepairClient(
     }
 
     private async Task<int> ForDeadLettersAsync(
-        JobAddress path, string? key, Func<IList<KeyValue>, Task<int>> change, CancellationToken cancel)
+        JobAddress path, string? key, string? entity, Func<IList<KeyValue>, Task<int>> change, CancellationToken cancel)
     {
+        string prefix = entity is null ? "" : InboxKeys.KeyPrefixOf(entity);
         KeyRange range = key is null
-            ? layout.Inbox.Entries(path, InboxKeys.DeadLetters)
+            ? layout.Inbox.Entries(path, InboxKeys.DeadLetterName(prefix))
             : KeyRange.Single(layout.Inbox.Entry(path, InboxKeys.DeadLetterName(key)));
         RangeRequest next = RequestOf(range, DeadLettersAtOnce);
         int changed = 0;

@@ -19,10 +19,11 @@ internal sealed class ReplyClient(
     private readonly Dictionary<string, TaskCompletionSource<ByteString>> _waiting = new(StringComparer.Ordinal);
     private IEtcdWatcher? _watcher;
 
+    /// <param name="onWaiting">Called about once a second while there is no reply.</param>
     /// <returns>Null if the call was stored, and the time is over.</returns>
     /// <exception cref="JobException">It was not stored, or its id has no reply.</exception>
     public async Task<ByteString?> CallAsync(
-        OutgoingMessage call, JobOptions options, TimeSpan timeout, CancellationToken cancel)
+        OutgoingMessage call, JobOptions options, TimeSpan timeout, Func<Task>? onWaiting, CancellationToken cancel)
     {
         TimeSpan deadline = setting.Now + timeout;
         string key = keys.Reply(call.Stamp);
@@ -31,7 +32,8 @@ internal sealed class ReplyClient(
         try
         {
             bool isWatched = watcher.Phase is WatchPhase.Live;
-            bool isNew = await sender.SendAsync(call, options, revived: null, cancel).ConfigureAwait(false);
+            bool isNew = await setting.Telemetry.Jobs
+                .CountAsync(call.To.Kind, sender.SendAsync(call, options, revived: null, cancel)).ConfigureAwait(false);
             isWatched &= isNew;
             TimeSpan pause = isWatched ? MaxPause : FirstPause;
             while (deadline - setting.Now is var left && left > TimeSpan.Zero && !ended.IsCancellationRequested)
@@ -53,6 +55,11 @@ internal sealed class ReplyClient(
                     }
 
                     return read;
+                }
+
+                if (pause == MaxPause && onWaiting is not null)
+                {
+                    await onWaiting().ConfigureAwait(false);
                 }
 
                 pause = pause * 2 < MaxPause ? pause * 2 : MaxPause;

@@ -28,6 +28,17 @@ internal static class DeclaredJobs
 
         setting.DeclaredJobsStored.TrySetResult();
 
+        // A process that stops ends a rolling deploy while the old ones still serve.
+        void Refuse(JobKind kind, string conflict)
+        {
+            if (loggedCauses.TryAdd(conflict, true))
+            {
+                setting.Jobs.Set("AO-JOB-0303", kind.Name, conflict, isFatal: true);
+                setting.Telemetry.Jobs.GivenUp("AO-JOB-0303", kind.Name, conflict);
+                setting.Fail("AO-JOB-0303", conflict, Limits.RefusedExit);
+            }
+        }
+
         async Task PutOneAsync(JobKind kind, string id, object value)
         {
             string subject = $"declared {kind.Name}/{id}";
@@ -35,6 +46,12 @@ internal static class DeclaredJobs
             {
                 try
                 {
+                    if (kind.FindConflict is { } find && await find(setting).ConfigureAwait(false) is { } conflict)
+                    {
+                        Refuse(kind, conflict);
+                        return;
+                    }
+
                     await client.PutAsync(kind.Name, id, JobSpecs.Of(kind, id, value), ended, kind.Options)
                         .ConfigureAwait(false);
                     setting.Jobs.Clear(Code, subject);

@@ -139,7 +139,9 @@ internal class JobsOfKind<TValue>(
     {
         ArgumentNullException.ThrowIfNull(message);
         OrchestratorSetting setting = Own.Setting;
-        try
+        return await setting.Telemetry.Jobs.CountAsync(Own.Kind, PackAndStoreAsync()).ConfigureAwait(false);
+
+        async Task<bool> PackAndStoreAsync()
         {
             Envelope packed = setting.Envelopes.Pack(JobAddress.Of(Own.Kind, jobId), message);
             if (!setting.DeclaredJobsStored.Task.IsCompleted
@@ -150,14 +152,7 @@ internal class JobsOfKind<TValue>(
                     .ConfigureAwait(false);
             }
 
-            bool isStored = await store(packed).ConfigureAwait(false);
-            setting.Telemetry.Jobs.CountCommand(Own.Kind, isStored ? "stored" : "duplicate");
-            return isStored;
-        }
-        catch (JobException failure)
-        {
-            setting.Telemetry.Jobs.CountCommand(Own.Kind, failure.IsOutcomeUnknown ? "unknown" : "refused");
-            throw;
+            return await store(packed).ConfigureAwait(false);
         }
     }
 

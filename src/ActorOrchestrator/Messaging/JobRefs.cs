@@ -6,7 +6,8 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Messaging;
 
-/// <summary>Makes the actor references of one orchestrator's jobs and leader actors. Thread-safe.</summary>
+/// <summary>Makes the actor references of one orchestrator's jobs and leader actors, or of one kind of entities.
+/// Thread-safe.</summary>
 /// <remarks>A reference is not an actor, so it needs no cleanup. All of them are children of this one, which Akka can
 /// resolve, so they can be sent to other nodes over Akka.Remote.</remarks>
 [SuppressMessage("Design", "MA0097", Justification = "Akka compares references by its own methods.")]
@@ -14,14 +15,17 @@ internal sealed class JobRefs : MinimalActorRef
 {
     private readonly TokenBucket _lines = new(Limits.LinesAtOnce, Limits.LinePause);
     private readonly OrchestratorSetting _setting;
-    private readonly MessageSender _messages;
+    private readonly Deliver _deliver;
 
-    public JobRefs(ActorSystem system, OrchestratorSetting setting, MessageSender messages)
+    public JobRefs(ActorSystem system, OrchestratorSetting setting, Deliver deliver)
     {
-        (_setting, _messages, Provider) = (setting, messages, ((ExtendedActorSystem)system).Provider);
+        (_setting, _deliver, Provider) = (setting, deliver, ((ExtendedActorSystem)system).Provider);
         Path = Provider.TempPath();
         Provider.RegisterTempActor(this, Path);
     }
+
+    /// <param name="onReply">Null if the message has no sender.</param>
+    public delegate void Deliver(JobAddress to, object message, Action<JobException?> onOutcome, Replied? onReply);
 
     public override ActorPath Path { get; }
 
@@ -54,7 +58,7 @@ internal sealed class JobRefs : MinimalActorRef
         protected override void TellInternal(object message, IActorRef sender)
         {
             bool hasSender = !sender.IsNobody() && !sender.Equals(Provider.DeadLetters);
-            refs._messages.Send(address, message, OnOutcome, hasSender ? Reply : null, CancellationToken.None);
+            refs._deliver(address, message, OnOutcome, hasSender ? Reply : null);
 
             void OnOutcome(JobException? failure)
             {

@@ -48,4 +48,5 @@ internal enum Area
     Lock,
     Changefeed,
     Job,
+    Entity,
 }

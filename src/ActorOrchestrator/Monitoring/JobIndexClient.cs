@@ -11,6 +11,7 @@ internal sealed class JobIndexClient(IEtcdClient etcd, JobKeys keys, TimeProvide
     private static readonly CallOptions Call = new() { Deadline = TimeSpan.FromSeconds(5) };
 
     private readonly Lock _gate = new();
+    private readonly EntityBacklogClient _entities = new(etcd, keys.Inbox, time);
     private JobIndexFeed? _feed;
     private long _revision;
     private volatile bool _needsIndex;
@@ -36,11 +37,12 @@ internal sealed class JobIndexClient(IEtcdClient etcd, JobKeys keys, TimeProvide
         _revision = revision;
         if (!_needsIndex)
         {
-            return JobSummary.Empty;
+            return await _entities.AddToAsync(JobSummary.Empty, revision, limits, stop).ConfigureAwait(false);
         }
 
         bool isFull = await new JobListClient(etcd, keys).IsFullAsync(stop).ConfigureAwait(false);
-        return await Feed().QueryAsync(Summarize, stop).ConfigureAwait(false);
+        JobSummary jobs = await Feed().QueryAsync(Summarize, stop).ConfigureAwait(false);
+        return await _entities.AddToAsync(jobs, revision, limits, stop).ConfigureAwait(false);
 
         JobSummary Summarize(JobIndex index)
         {

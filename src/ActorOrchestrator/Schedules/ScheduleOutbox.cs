@@ -98,7 +98,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
     /// <returns>The checkpoint with the result.</returns>
     public async Task<ScheduleState> SendAsync(ScheduleState state)
     {
-        Dictionary<string, JobException> refusals = new(StringComparer.Ordinal);
+        Dictionary<(JobAddress To, string? Entity), JobException> refusals = [];
         foreach (List<OutboxCommand> batch in BatchesOf([.. _commands.Values], SentAtOnce))
         {
             batch.RemoveAll(command => !MayTry(command));
@@ -116,7 +116,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
                 }
                 else if (refusal is not null)
                 {
-                    refusals.Add(command.Message.To, refusal);
+                    refusals.Add((command.Message.To, command.Message.Entity), refusal);
                 }
             }
         }
@@ -129,7 +129,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
         setting.Telemetry.Schedules.NotSent("AO-JOB-0344", job.Id, Count, $"they wait. {first.Message}");
         return OutboxPlanner.SendLater(state, Count, Bytes, first.Message, job.Time.GetUtcNow());
 
-        bool MayTry(OutboxCommand command) => !refusals.ContainsKey(command.Message.To);
+        bool MayTry(OutboxCommand command) => !refusals.ContainsKey((command.Message.To, command.Message.Entity));
     }
 
     private static JobChanges Sending(IEnumerable<Envelope> messages, ImmutableArray<RequestOp> writes)

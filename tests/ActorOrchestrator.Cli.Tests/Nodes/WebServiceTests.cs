@@ -20,10 +20,7 @@ public sealed class WebServiceTests
     {
         string[] urls = [.. FreePorts.Take(2).Select(port => $"http://127.0.0.1:{port}")];
         (string etcd, string address) = (urls[0], urls[1]);
-        var options = new EtcdServerOptions { Durability = Durability.None };
-        options.ListenClientUrls.Clear();
-        options.ListenClientUrls.Add(EtcdEndpoint.Parse(etcd));
-        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(options);
+        await using EmbeddedEtcd server = await StartEtcdAsync(etcd);
         await using WebApplication service = await StartServiceAsync(etcd, address);
         IJobs<string> jobs = service.Services.GetRequiredService<IJobs<string>>();
         await jobs.PutAsync("acme", "");
@@ -39,6 +36,32 @@ public sealed class WebServiceTests
         await service.StopAsync();
     }
 
+    [Fact]
+    public async Task The_tool_cancels_the_reminder_of_an_entity_and_deletes_it()
+    {
+        string[] urls = [.. FreePorts.Take(2).Select(port => $"http://127.0.0.1:{port}")];
+        await using EmbeddedEtcd server = await StartEtcdAsync(urls[0]);
+        await using WebApplication service = await StartServiceAsync(urls[0], urls[1]);
+        IEntities<string> notes = service.Services.GetRequiredService<IEntities<string>>();
+        await notes.CallAsync("a/b", "hello");
+
+        await RunAsync(urls[0], "inbox", "cancel", "notes/a/b", "again", "--yes");
+        JsonNode shown = JsonNode.Parse(await RunAsync(urls[0], "entity", "show", "notes/a/b", "-o", "json"))!;
+        await RunAsync(urls[0], "entity", "delete", "notes", "a/b", "--yes");
+
+        Assert.Equal(("\"hello\"", 0), ((string?)shown["state"], (int?)shown["reminders"]));
+        Assert.Null(await notes.GetStateAsync("a/b"));
+        await service.StopAsync();
+    }
+
+    private static Task<EmbeddedEtcd> StartEtcdAsync(string url)
+    {
+        var options = new EtcdServerOptions { Durability = Durability.None };
+        options.ListenClientUrls.Clear();
+        options.ListenClientUrls.Add(EtcdEndpoint.Parse(url));
+        return EmbeddedEtcd.StartAsync(options);
+    }
+
     private static async Task<WebApplication> StartServiceAsync(string etcd, string address)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
@@ -46,6 +69,7 @@ public sealed class WebServiceTests
         builder.Services.AddActorOrchestratorWeb().AddActorOrchestrator("app", o =>
         {
             o.Advanced.Address = address;
+            o.AddEntities<Note, string>("notes", notes => notes.Partitions = 1);
             o.UseEtcd(etcd).AddJobs<string, string>("tenants", job => Task.Delay(
                 Timeout.InfiniteTimeSpan, new EtcdClientOptions().Time, job.Stopping));
         });
@@ -64,5 +88,11 @@ public sealed class WebServiceTests
         await ao.EndAsync($"ao {words[0]}");
         Assert.True(ao.ExitCode is 0, ao.Output);
         return ao.Output;
+    }
+
+    private sealed class Note : EntityActor<string>
+    {
+        public Note()
+            : base("") => Command<string>(text => Schedule("again", State = text, Time.GetUtcNow().AddDays(1)));
     }
 }

@@ -64,7 +64,7 @@ public sealed class WebTests(Browser browser) : IAsyncLifetime, IClassFixture<Br
 
         Assert.Equal((null, null), (cluster["migration"], cluster["changefeeds"]));
         Assert.Equal(
-            ["cluster", "errors", "keys", "jobs", "schedules", "store"],
+            ["cluster", "errors", "keys", "jobs", "entities", "schedules", "store"],
             paths.Select(path => path.Key.Split('/')[3]).Distinct());
         Assert.Equal("404", await app.TryAsync(HttpMethod.Get, "tasks"));
         Assert.Equal("404", await app.TryAsync(HttpMethod.Post, "tasks/orders/pause"));

@@ -29,7 +29,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(66);
+        await Assertions.Expect(routes).ToHaveCountAsync(70);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())
@@ -48,10 +48,11 @@ public sealed partial class ContentTests
                 : [string.Join(' ', answer.Split("/api/v1/")[1].Split('\n').Take(2))]);
         }
 
-        // There is no operation to cancel and no schedule, an empty body is no file, and tasks use the source.
+        // There is no operation to cancel, no entity and no schedule, an empty body is no file, and tasks use the source.
         Assert.Equal(
             [
-                "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400",
+                "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400", "entities/ids?kind=tenants 404",
+                "entities/status?kind=tenants&id=acme 404", "entities?kind=tenants&id=acme&dryRun=true 404",
                 "operations/none/cancel?dryRun=true 409", "schedules/none/run?dryRun=true 404",
                 "schedules/none?dryRun=true 404", "sources/east?dryRun=true 400", "sources/east?dryRun=true 409",
                 "sources?dryRun=true 400", "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",

@@ -179,7 +179,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
         Assert.Equal("scheduled", $"{(await app.GetAsync("schedules")).Where("name", "export")["state"]}");
     }
 
-    private static async Task DoAsync(Tab tab, string label, string of, string answer)
+    internal static async Task DoAsync(Tab tab, string label, string of, string answer)
     {
         await tab.Button($"{label} {of}").First.ClickAsync();
         await tab.Dialog.GetByRole(AriaRole.Button, new() { Name = label }).ClickAsync();
@@ -187,7 +187,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
         await tab.PressAsync("Escape");
     }
 
-    private static async Task AuditAsync(Tab tab, string picture)
+    internal static async Task AuditAsync(Tab tab, string picture)
     {
         await tab.Page.ScreenshotAsync(
             new() { Path = Checkout.PathOf($"artifacts/pages/{picture}.png"), FullPage = true });

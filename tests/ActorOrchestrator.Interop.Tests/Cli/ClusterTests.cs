@@ -60,7 +60,7 @@ public sealed class ClusterTests : IDisposable
         string killed = Assert.IsType<string>((string?)done["killed"]);
         Assert.DoesNotContain(killed, done["subtasks"]!.AsArray().Select(subtask => (string?)subtask!["worker"]));
         Assert.InRange((int)done["resumedJobs"]!, 1, 20);
-        Assert.Equal(20, (int)done["checkedJobs"]!);
+        Assert.Equal((20, 12), ((int)done["checkedJobs"]!, (int)done["checkedEntities"]!));
         Assert.False(Directory.Exists(Path.Combine(_folder.FullName, ".ao")));
     }
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Simulation.Tests.Entities;
 
@@ -120,6 +121,88 @@ public sealed class EntityCallTests
 
         JobException failure = await Assert.ThrowsAsync<JobException>(() => call);
         Assert.Contains("cycle", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, true)]
+    public async Task Calls_that_began_independently_and_wait_in_a_cycle_fail_without_an_effect(int count, bool hasIds)
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync(members: 2);
+        test.OnAwait = (entity, next) => test.Client.CallAsync(next, new Append("in"), hasIds ? entity.CommandId : null);
+        DateTimeOffset began = test.Now;
+
+        Task<int>[] calls = test.CallTogether(
+            Enumerable.Range(0, count).Select(i => ($"{i}", (object)new AppendLater($"{(i + 1) % count}"))));
+
+        Assert.InRange((test.Now - began).TotalSeconds, 1, 3);
+        Assert.Contains(calls, call => call.Exception?.Message.Contains("cycle", StringComparison.Ordinal) is true);
+        await test.WaitAsync(5);
+        Assert.All(calls, (call, i) => Assert.Equal(
+            call.IsCompletedSuccessfully, test.StateOf($"{(i + 1) % count}").Contains("in", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_slow_call_of_a_retried_handler_is_no_cycle_and_its_command_id_applies_it_once()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        int attempts = 0;
+        test.OnAwait = (entity, _) =>
+            entity.Id is "b" ? Task.Delay(TimeSpan.FromSeconds(10), test.Cluster.Time) : CallAndFailTwiceAsync(entity);
+
+        test.Enqueue("a", new AppendLater("1"));
+        await test.WaitAsync(60);
+
+        Assert.Equal(("1", "in", 3), (test.StateOf("a"), test.StateOf("b"), attempts));
+
+        async Task CallAndFailTwiceAsync(EntityBehavior<List<string>> entity)
+        {
+            await test.Client.CallAsync("b", new AppendLater("in"), entity.CommandId).ConfigureAwait(false);
+            if (++attempts < 3)
+            {
+                throw new TimeoutException();
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Commits_whose_answers_are_lost_apply_each_command_and_each_retried_dead_letter_once()
+    {
+        FaultPlan faults = new FaultPlan(2, [])
+            .With(new FaultTrigger.Chance(0.3), new Fault.DropResponse(), new FaultMatch(Method: "Txn"));
+        await using EntityCluster test = await EntityCluster.StartAsync(etcd: new() { Faults = faults });
+        HashSet<string> failed = new(StringComparer.Ordinal);
+        test.OnAppend = (entity, text) => entity.Send(EntityCluster.Kind, "b", new AppendLater(text));
+        test.OnAwait = (_, text) => failed.Add(text) ? throw new PermanentFailureException("no") : Task.CompletedTask;
+
+        for (int i = 1; i <= 30; i++)
+        {
+            Assert.Equal(i, test.Call("a", $"{i}"));
+            while (test.StateOf("b").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length < i)
+            {
+                test.Run(client => client.RetryDeadLettersAsync());
+            }
+        }
+
+        await test.WaitAsync(10);
+        Assert.Equal((test.StateOf("a"), 0), (test.StateOf("b"), test.InboxOf("b").DeadLetters));
+    }
+
+    [Fact]
+    public async Task After_a_restore_calls_continue_from_the_backup_and_replies_are_prompt_again()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.Call("a", "kept");
+        long backup = test.Cluster.Etcd.Revision;
+        Assert.All(Enumerable.Range(0, 100), _ => test.Call("a", "lost"));
+
+        test.Cluster.Etcd.RestoreBackup(backup);
+        await test.WaitAsync(60);
+        Assert.Equal(2, test.Call("a", "1"));
+        DateTimeOffset began = test.Now;
+
+        Assert.Equal((3, 4), (test.Call("a", "2"), test.Call("a", "3")));
+        Assert.InRange((test.Now - began).TotalSeconds, 0, 0.5);
     }
 
     [Fact]

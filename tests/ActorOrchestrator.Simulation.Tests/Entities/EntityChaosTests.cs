@@ -12,13 +12,15 @@ namespace ActorOrchestrator.Simulation.Tests.Entities;
 public sealed class EntityChaosTests
 {
     private const int Entities = 12;
+    private const string Failing = "failing";
 
     [Fact]
     public Task Each_call_is_applied_once_in_order_and_with_all_its_effects() => Seeds.ForEachAsync(8, async seed =>
     {
         var random = new Random(seed);
         var etcd = new ModelEtcdOptions { Seed = seed, Members = 3, Faults = ChaosPlan.Make(seed, random) };
-        await using EntityCluster test = await EntityCluster.StartAsync(Configure, members: 3, etcd);
+        await using EntityCluster test = await EntityCluster.StartAsync(
+            Configure, members: 3, etcd, o => o.AddJobClient<int>("jobs").AddMessage<Length>());
         List<(string Entity, string[] State)> seenByAsynchronous = [];
         test.OnAppend = OnAppend;
         test.OnAwait = (entity, _) =>
@@ -33,7 +35,7 @@ public sealed class EntityChaosTests
             string entity = $"{random.Next(Entities)}";
             for (int i = random.Next(5); i > 0; i--)
             {
-                requests.Add(new Request(entity, $"{"psrta"[random.Next(5)]}{requests.Count}"));
+                requests.Add(new Request(entity, $"{"psrtaum"[random.Next(7)]}{requests.Count}"));
             }
 
             SendOpen(test, requests, random);
@@ -49,6 +51,7 @@ public sealed class EntityChaosTests
         }
 
         Verify(test, requests);
+        Assert.DoesNotContain(test.ActiveIds, id => id is not Failing);
         Assert.All(seenByAsynchronous, seen =>
             Assert.Equal(seen.State, test.StateOf(seen.Entity).Split(' ').Take(seen.State.Length)));
     });
@@ -60,7 +63,8 @@ public sealed class EntityChaosTests
         options.DuplicateWindow = TimeSpan.FromHours(1);
     }
 
-    // The first letter says what it does: plain, send, remind, throw after both, or await.
+    // The first letter says what it does: plain, send, remind, throw after both, await, send what is refused, or make
+    // another entity fail for ever.
     private static void OnAppend(EntityBehavior<List<string>> entity, string text)
     {
         if (text[0] is 's' or 't')
@@ -71,6 +75,16 @@ public sealed class EntityChaosTests
         if (text[0] is 'r' or 't')
         {
             entity.Schedule(text, new Append($"+{text}"), entity.Setting.Time.GetUtcNow().AddSeconds(2));
+        }
+
+        if (text[0] is 'u')
+        {
+            entity.Send("jobs", "missing", new Length());
+        }
+
+        if (text[0] is 'm')
+        {
+            entity.Send(EntityCluster.Kind, Failing, new Append("t"));
         }
 
         if (text[0] is 't')
@@ -124,7 +138,7 @@ public sealed class EntityChaosTests
     private static void Verify(EntityCluster test, List<Request> requests)
     {
         Assert.All(requests, request => Assert.True(request.HasResult, $"{request.Text} has no result."));
-        Request[] applied = [.. requests.Where(request => request.Text[0] is not 't')];
+        Request[] applied = [.. requests.Where(request => request.Text[0] is not ('t' or 'u'))];
         IEnumerable<string> texts = applied.Select(request => request.Text);
         IEnumerable<string> effects = texts.Where(text => text[0] is 's' or 'r').Select(text => $"+{text}");
         IEnumerable<string> stored = Enumerable.Range(0, Entities)
@@ -143,7 +157,9 @@ public sealed class EntityChaosTests
             Assert.DoesNotContain(state[..reply], text => storedAt.GetValueOrDefault(text) > storedAt[request.Text]);
         }
 
-        Assert.Empty(test.Keys("entity/inbox/").Concat(test.Keys("entity/due/")));
+        int blocked = texts.Count(text => text[0] is 'm');
+        Assert.Equal((blocked, blocked), (test.InboxOf(Failing).Commands, test.Keys("entity/inbox/").Length));
+        Assert.Empty(test.Keys("entity/due/"));
         Assert.DoesNotContain(test.Cluster.Log, line => $"{line}".Contains("AO-JOB-0311", StringComparison.Ordinal));
     }
 

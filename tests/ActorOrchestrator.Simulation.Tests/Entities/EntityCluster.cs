@@ -12,10 +12,15 @@ internal sealed class EntityCluster : IAsyncDisposable
 {
     public const string Kind = "logs";
 
+    private readonly List<EntityBehavior<List<string>>> _active = [];
+
     public TestCluster Cluster { get; private set; } = null!;
 
     public IEntities<List<string>> Client =>
         Cluster.Members.First(member => member.IsRunning).Process.Entities<List<string>>();
+
+    /// <summary>As <c>ao</c> has it.</summary>
+    public JobClient Jobs => field ??= new(Cluster.Etcd.CreateClient("tool"), KeyPrefix.Of(Mailroom.Root.Split("__ao__")[0]));
 
     public DateTimeOffset Now => Cluster.Time.GetUtcNow();
 
@@ -23,7 +28,15 @@ internal sealed class EntityCluster : IAsyncDisposable
 
     public Func<EntityBehavior<List<string>>, string, Task> OnAwait { get; set; } = (_, _) => Task.CompletedTask;
 
-    public int Active { get; private set; }
+    public int Active => _active.Count;
+
+    /// <summary>In the processes that are alive.</summary>
+    public IEnumerable<string> ActiveIds =>
+        from entity in _active
+        where Cluster.Members.Any(member => ReferenceEquals(member.Process.Setting, entity.Setting))
+        select entity.Id;
+
+    public int Activations { get; private set; }
 
     public int MostActive { get; private set; }
 
@@ -69,6 +82,11 @@ internal sealed class EntityCluster : IAsyncDisposable
 
     public string StateOf(string entity) => string.Join(' ', Run(client => client.GetStateAsync(entity)) ?? []);
 
+    public InboxStatus InboxOf(string entity) => Run(client => client.GetInboxAsync(entity));
+
+    public T Repair<T>(Func<EntityRepairClient, Task<T>> change) =>
+        Cluster.Time.Run(() => change(new EntityStoreClient(Jobs.Inboxes, Kind).Repairs));
+
     public KeyValue[] Keys(string prefix)
     {
         IEtcdClient etcd = Cluster.Members.First(member => member.IsRunning).Etcd;
@@ -89,7 +107,9 @@ internal sealed class EntityCluster : IAsyncDisposable
         {
             _test = test;
             _entity = entity;
-            test.MostActive = Math.Max(test.MostActive, ++test.Active);
+            test._active.Add(entity);
+            test.MostActive = Math.Max(test.MostActive, test.Active);
+            test.Activations++;
             entity.SetInitial([]);
             entity.Add<Length, int>(_ => new(entity.State.Count), isAsynchronous: false);
             entity.Add<Append, int>(OnAppend, isAsynchronous: false);
@@ -98,7 +118,7 @@ internal sealed class EntityCluster : IAsyncDisposable
 
         public Task<TurnResult> HandleAsync(Turn turn) => _entity.HandleAsync(turn);
 
-        public void Stop() => _test.Active--;
+        public void Stop() => _test._active.Remove(_entity);
 
         private ValueTask<int> OnAppend(Append command)
         {

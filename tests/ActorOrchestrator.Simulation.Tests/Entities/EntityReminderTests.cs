@@ -25,6 +25,24 @@ public sealed class EntityReminderTests
     }
 
     [Fact]
+    public async Task A_takeover_reads_neither_states_nor_distant_reminders()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAppend = (entity, _) => entity.Schedule("r", new Length(), test.Now.AddDays(1));
+        await Task.WhenAll(test.CallTogether(Enumerable.Range(0, 200).Select(i => ($"{i}", (object)new Append("x")))));
+        await test.Cluster.AddMemberAsync();
+        int before = test.Cluster.Etcd.History.Calls.Length;
+
+        await test.Cluster.StopAsync(test.Cluster.Members[0]);
+        Assert.Equal(2, test.Call("0", "y"));
+
+        object?[] responses = [.. test.Cluster.Etcd.History.Calls.Skip(before).Select(call => call.Response)];
+        IEnumerable<ResponseOp> parts = responses.OfType<TxnResponse>().SelectMany(txn => txn.Responses);
+        IEnumerable<RangeResponse> reads = responses.Concat(parts.Select(part => part.ResponseRange)).OfType<RangeResponse>();
+        Assert.InRange(reads.Sum(read => read.Count), 1, 100);
+    }
+
+    [Fact]
     public async Task A_reminder_that_is_cancelled_while_it_is_in_the_inbox_is_not_handled()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();

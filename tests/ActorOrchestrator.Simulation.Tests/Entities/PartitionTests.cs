@@ -92,7 +92,7 @@ public sealed class PartitionTests
     }
 
     [Fact]
-    public async Task A_process_with_another_number_of_partitions_handles_nothing()
+    public async Task A_process_with_another_number_of_partitions_exits_and_handles_nothing()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
         test.Put("entity/kind/logs", EntityKeys.LayoutOf(partitions: 2));
@@ -100,8 +100,75 @@ public sealed class PartitionTests
         await test.Cluster.RestartAsync(test.Cluster.Members[0]);
 
         Assert.True(Assert.Throws<JobException>(() => test.Call("a", "1")).IsOutcomeUnknown);
-        Assert.Equal(0, test.MostActive);
+        Assert.Equal((0, "AO-JOB-0303"), (test.MostActive, test.Cluster.Members[0].Process.Failure?.Code));
     }
+
+    [Fact]
+    public async Task Entities_with_the_name_of_stored_jobs_are_refused_and_replace_none()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.Put("plan/spec/old/0", "{}\n42");
+
+        TestMember member = await test.Cluster.AddMemberAsync(
+            o => EntityKind.AddTo<int>(o, "old", configure: null, _ => throw new InvalidOperationException()));
+        await test.WaitAsync(5);
+
+        Assert.Equal("AO-JOB-0303", member.Process.Failure?.Code);
+        Assert.Equal("{}\n42", Assert.Single(test.Keys("plan/spec/old/")).Value.ToStringUtf8());
+    }
+
+    [Fact]
+    public async Task An_entity_with_queued_or_self_sent_work_is_not_passivated()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync(o => o.IdleTimeout = TimeSpan.FromSeconds(1));
+        test.OnAwait = (entity, text) =>
+        {
+            entity.Send(EntityCluster.Kind, "a", text is "x" ? new Append(text) : new AppendLater(text[1..]));
+            return Task.Delay(TimeSpan.FromSeconds(3), test.Cluster.Time);
+        };
+
+        test.Enqueue("a", new AppendLater("xxxx"));
+        test.Enqueue("a", new AppendLater("x"));
+        await test.WaitAsync(20);
+
+        Assert.Equal(("xxxx x xxx x xx x x", 1, 0), (test.StateOf("a"), test.Activations, test.Active));
+    }
+
+    [Fact]
+    public async Task An_entity_that_is_always_busy_makes_room_for_another()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync(o => o.MaxActive = 1);
+        test.OnAwait = (entity, text) =>
+        {
+            entity.Send(EntityCluster.Kind, "busy", new AppendLater(text));
+            return Task.Delay(TimeSpan.FromMilliseconds(50), test.Cluster.Time);
+        };
+        Assert.All("123", text => test.Enqueue("busy", new AppendLater($"{text}")));
+
+        Assert.Equal((1, 1), (test.Call("other", "1"), test.MostActive));
+    }
+
+    [Fact]
+    public async Task A_handler_can_call_an_entity_although_it_has_the_last_room_itself()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync(o => o.MaxActive = 1);
+        test.OnAwait = (_, text) => test.Client.CallAsync("b", new Append(text));
+
+        await test.CallTogether([("a", new AppendLater("1"))])[0];
+
+        Assert.Equal(("1", 1), (test.StateOf("b"), test.Active));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(7)]
+    [InlineData(1_024)]
+    public void The_partition_of_an_id_has_its_hash(int partitions) => Assert.All(Enumerable.Range(0, 500), id =>
+    {
+        int number = EntityHash.PartitionOf($"{id}", partitions);
+        Assert.InRange(
+            EntityHash.Of($"{id}"), EntityHash.StartOf(number, partitions), EntityHash.StartOf(number + 1, partitions) - 1);
+    });
 
     [Fact]
     public void The_hash_is_the_beginning_of_SHA_256() => Assert.Equal(0xba7816bf8f01, EntityHash.Of("abc"));

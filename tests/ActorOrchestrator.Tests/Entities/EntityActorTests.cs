@@ -1,3 +1,4 @@
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Jobs;
 using Microsoft.Extensions.DependencyInjection;
@@ -57,15 +58,44 @@ public sealed class EntityActorTests
             .AddActorOrchestrator("app", o => Configure(o.UseEtcd("http://127.0.0.1:1"))));
         hosts.Timeout = RealTime.Patience;
         await hosts.StartAsync("a");
-        await DepositAsync("a", id: "1");
         await hosts.StartAsync("b");
+        IEntities<Balance> accounts = hosts.Entities<Balance>();
+        await DepositAsync(id: "1");
 
         await hosts.KillAsync(hosts["a"]);
 
-        Assert.Equal((10, 5), (await DepositAsync("b", id: "2"), await DepositAsync("b", id: "1")));
+        Assert.Same(hosts["b"], await hosts.WhereIsAsync("ann"));
+        Assert.Equal((10, 5), (await DepositAsync(id: "2"), await DepositAsync(id: "1")));
 
-        Task<long> DepositAsync(string host, string id) =>
-            hosts[host].Services.GetRequiredService<IEntities<Balance>>().CallAsync<long>("ann", new Deposit(5), id);
+        Task<long> DepositAsync(string id) => accounts.CallAsync<long>("ann", new Deposit(5), id);
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public async Task A_takeover_with_100_000_activations_starves_neither_the_session_nor_another_kind()
+    {
+        await using JobService service = await JobService.StartAsync(o => o.AddEntityClient<Balance>("accounts"));
+        foreach (int[] some in Enumerable.Range(0, 100_000).Chunk(5_000))
+        {
+            await Task.WhenAll(some.Select(id => AccountsOf(service).EnqueueAsync($"{id}", new Deposit(1))));
+        }
+
+        await service.AddAsync("b", o =>
+        {
+            o.SessionTtl = new OrchestratorOptions().SessionTtl;
+            Configure(o.AddEntities<Account, Balance>("others"));
+        });
+        await service["b"].Services.GetRequiredKeyedService<IEntities<Balance>>("others").CallAsync("a", new Deposit(1));
+
+        Assert.InRange(await CountAsync(), 0, 99_999);
+        await RealTime.UntilAsync(async () => await CountAsync() == 100_000);
+        Assert.Empty(service.Log.Of(301)); // No partition has ended.
+
+        async Task<long> CountAsync()
+        {
+            var store = new EntityStoreClient(new JobClient(service.Etcd, KeyPrefix.Of("/app/")).Inboxes, "accounts");
+            return (await store.ListPageAsync(1, after: null, default)).Remaining;
+        }
     }
 
     [Fact]

@@ -86,6 +86,12 @@ internal sealed class NodeVerb : Verb
             await CounterJobs.PutAsync(node.Services.GetRequiredService<IJobs<long>>(), stop);
         }
 
+        if (setting.HasCounters)
+        {
+            await DemoAccountActor.StartPaymentsAsync(
+                node.Services.GetRequiredService<IEntities<DemoAccountActor.Balance>>(), stop);
+        }
+
         call.Print(Report.One(
             ("member", node.Name), ("address", node.Address), ("etcd", $"{call.Settings.Endpoints}")));
         if (setting.HasDashboard)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 
@@ -22,8 +23,9 @@ internal sealed class InboxList : PagedJobVerb
     {
         string? kind = call.Arguments.GetValue(_kind);
         Page? page = PageOf(call);
+        List<InboxStatus> entities = page is null ? await jobs.SampleEntityInboxesAsync(kind, stop) : [];
         ImmutableArray<InboxStatus> found = page is null
-            ? WorstFirst(await jobs.ListInboxesAsync(kind, stop))
+            ? WorstFirst([.. await jobs.ListInboxesAsync(kind, stop), .. entities])
             : await jobs.ListInboxesPageAsync(kind, page.Size, page.After, stop);
         if (found.IsEmpty)
         {
@@ -42,6 +44,11 @@ internal sealed class InboxList : PagedJobVerb
         {
             Note = page is null ? NoteOf(found.Length, shown) : NoteOf(page, shown, lastJob),
         });
+        if (entities.Count > 0)
+        {
+            call.Progress("The entities are a sample. Run `ao entity list` for their totals.");
+        }
+
         return found.Any(inbox => inbox.DeadLetters > 0) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Api;
+using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 
@@ -12,7 +13,7 @@ internal sealed class InboxRepair : OneJobVerb
         Value<string?>("--key", "One entry, by the key that ao inbox show prints.", "KEY");
 
     private readonly Option<bool> _all = Flag("--all", "All dead letters of the job.");
-    private readonly Option<bool> _allJobs = Flag("--all-jobs", "All jobs of the KIND, instead of one ID.");
+    private readonly Option<bool> _allJobs = Flag("--all-jobs", "All jobs or entities of the KIND, instead of one ID.");
     private readonly Option<bool> _now = Flag("--now", "The messages that wait for a retry, not dead letters.");
     private readonly InboxOrder _order;
 
@@ -95,7 +96,7 @@ internal sealed class InboxRepair : OneJobVerb
             throw Usage("With --all-jobs, give a KIND, and neither an ID nor --key.");
         }
 
-        ImmutableArray<InboxStatus> inboxes = await jobs.ListInboxesAsync(kind, stop);
+        ImmutableArray<InboxStatus> inboxes = await jobs.CountInboxesAsync(kind, stop);
         if (inboxes.IsEmpty)
         {
             await RequireKindAsync(call, etcd, jobs, kind, stop);

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
@@ -42,6 +43,20 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
         }
     }
 
+    /// <exception cref="CliException">AO-JOB-0301: there is no such kind of entities.</exception>
+    protected static async Task<EntityStoreClient> FindEntitiesAsync(
+        Call call, IEtcdClient etcd, JobClient jobs, string kind, CancellationToken stop)
+    {
+        if (await jobs.FindEntitiesAsync(kind, stop) is { } entities)
+        {
+            return entities;
+        }
+
+        await RequireRootAsync(call, etcd, stop);
+        throw new CliException(
+            Unknown, $"There are no entities of the kind {kind} under {call.Settings.Root}.", "Run `ao entity list`.");
+    }
+
     /// <summary>An empty list must not come of a misspelt root or kind.</summary>
     protected static async Task RequireKindAsync(
         Call call, IEtcdClient etcd, JobClient jobs, string? kind, CancellationToken stop)
@@ -67,9 +82,9 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
 internal abstract class OneJobVerb : JobVerb
 {
     private readonly Argument<string> _kind =
-        Required<string>("KIND", "The kind, as it was named in AddJobs; or KIND/ID, as alerts name a job.");
+        Required<string>("KIND", "The kind, as in AddJobs or AddEntities; or KIND/ID, as alerts name a job.");
 
-    private readonly Argument<string?> _id = Optional<string?>("ID", "The id of the job, unless it follows the kind.");
+    private readonly Argument<string?> _id = Optional<string?>("ID", "The id, unless it follows the kind.");
 
     protected OneJobVerb(string name, string what, string example)
         : base(name, what, example)
@@ -85,6 +100,9 @@ internal abstract class OneJobVerb : JobVerb
         ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),
         ("outcome", outcome), ("text", text));
 
+    protected static Report ReportOf(string kind, string id, string outcome, string text) =>
+        Report.One(("kind", kind), ("id", id), ("outcome", outcome), ("text", text));
+
     /// <exception cref="CliException">AO-JOB-0301: there is no such job.</exception>
     protected async Task<JobStatus> FindAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
@@ -97,7 +115,7 @@ internal abstract class OneJobVerb : JobVerb
         Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         (string kind, string id) = NameOf(call.Arguments);
-        return await jobs.GetInboxAsync(kind, id, stop) ?? throw await NoSuchJobAsync(call, etcd, kind, id, stop);
+        return await jobs.GetAnyInboxAsync(kind, id, stop) ?? throw await NoSuchJobAsync(call, etcd, kind, id, stop);
     }
 
     /// <summary>The value of an argument that follows the job. After KIND/ID, the parser takes it for the ID.</summary>
@@ -129,7 +147,7 @@ internal abstract class OneJobVerb : JobVerb
     private bool IsOneWord(ParseResult arguments) =>
         arguments.GetRequiredValue(_kind).Contains('/', StringComparison.Ordinal);
 
-    private (string Kind, string Id) NameOf(ParseResult arguments)
+    protected (string Kind, string Id) NameOf(ParseResult arguments)
     {
         (string kind, string? id) = (arguments.GetRequiredValue(_kind), arguments.GetValue(_id));
         if (IsOneWord(arguments))

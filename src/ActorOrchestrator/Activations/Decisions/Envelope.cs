@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Activations;
@@ -16,6 +17,14 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
 
     /// <summary>The id of the receiver, if that is an entity.</summary>
     public string? Entity { get; init; }
+
+    /// <summary>Whether it is stored even if the entity's inbox is full, because it makes room.</summary>
+    [JsonIgnore]
+    public bool IsExempt { get; init; }
+
+    /// <summary>Whether the caller of an entity does not know the type of the reply.</summary>
+    [JsonIgnore]
+    public bool WantsReplyType { get; init; }
 
     /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
     public string? Outcome { get; init; }

@@ -63,6 +63,9 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     public InputCodec CodecOf(Type type) =>
         _byType.GetValueOrDefault(type) ?? _defaults.GetOrAdd(type, MessageCodecs.DefaultOf);
 
+    public Type? FindType(string fullName) =>
+        _byType.Keys.FirstOrDefault(type => fullName.Equals(type.FullName, StringComparison.Ordinal));
+
     public static Envelope Pack(JobAddress to, object message, InputCodec codec)
     {
         var body = new ArrayBufferWriter<byte>();

@@ -20,6 +20,9 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <summary>The id of the receiver, if that is an entity.</summary>
     public string? Entity { get; init; }
 
+    /// <inheritdoc cref="Envelope.IsExempt"/>
+    public bool IsExempt { get; init; }
+
     /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
     public bool IsCall { get; init; }
 }

@@ -8,6 +8,8 @@ namespace ActorOrchestrator.Commits;
 /// <param name="IsAssumed">Whether the server does not tell its quota, as etcd before 3.6.</param>
 internal sealed record StoreUsage(long UsedBytes, long QuotaBytes, bool IsAssumed)
 {
+    public const double NearlyFullShare = 0.8;
+
     // etcd's default, and for a store above that the largest quota that it advises.
     public const long DefaultQuota = 2L << 30;
     private const long LargestQuota = 8L << 30;
@@ -15,7 +17,7 @@ internal sealed record StoreUsage(long UsedBytes, long QuotaBytes, bool IsAssume
     public double Share => QuotaBytes > 0 ? (double)UsedBytes / QuotaBytes : 0;
 
     /// <summary>The embedded etcd lets history fill three quarters, so less is no sign of trouble.</summary>
-    public bool IsNearlyFull => Share >= 0.8;
+    public bool IsNearlyFull => Share >= NearlyFullShare;
 
     /// <param name="assumedBytes">The quota of an etcd that does not report it.</param>
     public static StoreUsage Of(StatusResponse status, long assumedBytes = DefaultQuota)

@@ -56,6 +56,10 @@ internal sealed class Instruments : IDisposable
         JobCommandDelay = _meter.CreateHistogram<double>(
             "actororchestrator.jobs.commands.delay", "s",
             "Time from storing a durable command, or from the due time of a reminder, to its first delivery.");
+        EntitiesActive = _meter.CreateUpDownCounter<long>(
+            "actororchestrator.entities.active", "{entity}", "Entities that have an actor in this process.");
+        EntityActivations = _meter.CreateCounter<long>(
+            "actororchestrator.entities.activations", "{activation}", "Actors that were started for entities.");
         ScheduleRuns = _meter.CreateCounter<long>(
             "actororchestrator.schedules.runs", "{run}", "Runs of schedules, by outcome.");
         Observe();
@@ -102,6 +106,10 @@ internal sealed class Instruments : IDisposable
     public Counter<long> JobCommands { get; }
 
     public Histogram<double> JobCommandDelay { get; }
+
+    public UpDownCounter<long> EntitiesActive { get; }
+
+    public Counter<long> EntityActivations { get; }
 
     public Counter<long> ScheduleRuns { get; }
 

@@ -30,9 +30,33 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public void Saved(string kind) => instruments.JobSaves.Add(1, Kind(kind));
 
     /// <param name="kind">Of the job that gets it.</param>
-    /// <param name="outcome">stored, duplicate, refused, unknown, acknowledged, retried or dead_letter.</param>
+    /// <param name="outcome">stored, duplicate, refused, unknown, acknowledged, failed, retried or dead_letter.</param>
     public void CountCommand(string kind, string outcome) =>
         instruments.JobCommands.Add(1, Kind(kind), new("outcome", outcome));
+
+    /// <param name="storing">Returns false for a repeated id.</param>
+    public async Task<bool> CountAsync(string kind, Task<bool> storing)
+    {
+        try
+        {
+            bool isStored = await storing.ConfigureAwait(false);
+            CountCommand(kind, isStored ? "stored" : "duplicate");
+            return isStored;
+        }
+        catch (JobException failure)
+        {
+            CountCommand(kind, failure.IsOutcomeUnknown ? "unknown" : "refused");
+            throw;
+        }
+    }
+
+    public void EntityActivated(string kind)
+    {
+        instruments.EntitiesActive.Add(1, Kind(kind));
+        instruments.EntityActivations.Add(1, Kind(kind));
+    }
+
+    public void EntityPassivated(string kind) => instruments.EntitiesActive.Add(-1, Kind(kind));
 
     public void RecordDelay(string kind, TimeSpan delay) =>
         instruments.JobCommandDelay.Record(Math.Max(0, delay.TotalSeconds), Kind(kind));
@@ -109,6 +133,11 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
         "{Code} The {What} of {Job}, and perhaps of other jobs, was read with a default: {Reason}",
         EventName = "MemberDefaulted")]
     public partial void MemberDefaulted(string code, string what, string job, string reason);
+
+    [LoggerMessage(
+        316, LogLevel.Warning, "{Code} {Message} for {Entity} has failed, and its caller gets the exception.",
+        EventName = "CallFailed")]
+    public partial void CallFailed(string code, string message, string entity, Exception fault);
 
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 

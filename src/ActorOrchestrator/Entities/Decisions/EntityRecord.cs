@@ -67,8 +67,8 @@ internal sealed record EntityRecord(ByteString? State, ImmutableSortedDictionary
     }
 
     /// <summary>Whether the entry is a reminder that was cancelled or replaced after it had become due.</summary>
-    public bool HasCancelled(StoredMessage entry) => entry.Header is { Reminder: { } name } header
-        && !string.Equals(Reminders.GetValueOrDefault(name)?.Id, header.Id ?? entry.Stamp, StringComparison.Ordinal);
+    public bool HasCancelled(StoredMessage entry) => entry.Header is { Reminder: { } name }
+        && !string.Equals(Reminders.GetValueOrDefault(name)?.Id, entry.Id, StringComparison.Ordinal);
 }
 
 /// <param name="Id">The reminder's first stamp.</param>
@@ -79,4 +79,5 @@ internal sealed record ReminderPointer(string Id, string Entry);
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, ReminderPointer>), TypeInfoPropertyName = "Reminders")]
+[JsonSerializable(typeof(PartitionReport))]
 internal sealed partial class EntityJson : JsonSerializerContext;

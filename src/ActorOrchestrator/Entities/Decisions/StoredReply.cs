@@ -1,3 +1,6 @@
+using System.Collections;
+using System.Reflection;
+using System.Text;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
@@ -7,13 +10,14 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>The stored reply to a call: empty for none, a plus sign and the value, or a minus sign, a line with the
-/// exception's type, and its message. Pure.</summary>
+/// exception's type, and its message. For a caller that asks for it, an equals sign and a line with the value's type
+/// replace the plus sign. Pure.</summary>
 internal static class StoredReply
 {
     private const int MaxErrorLength = 2_000;
 
     /// <exception cref="JobException">It cannot be stored.</exception>
-    public static ByteString Of<T>(T reply, Envelopes codecs)
+    public static ByteString Of<T>(T reply, Envelopes codecs, bool withType)
     {
         if (reply is null)
         {
@@ -27,8 +31,11 @@ internal static class StoredReply
                 "AO-JOB-0302", $"The reply has {body.Length} bytes. Allowed: up to {MessageEncoder.MaxBytes}.");
         }
 
-        return ByteString.CopyFrom([(byte)'+', .. body]);
+        ReadOnlySpan<byte> start = withType ? Encoding.UTF8.GetBytes($"={typeof(T)}\n") : "+"u8;
+        return ByteString.CopyFrom([.. start, .. body]);
     }
+
+    public static ByteString OfOrder(bool hasChanged) => ByteString.CopyFromUtf8(hasChanged ? "+true" : "+false");
 
     public static ByteString OfFailure(Exception fault) => ByteString.CopyFromUtf8(
         $"-{fault.GetType().FullName}\n{ExceptionChain.Truncate(fault.Message, MaxErrorLength)}");
@@ -62,6 +69,44 @@ internal static class StoredReply
         {
             string text = $"The call was applied, but its reply is no {TypeNames.Of(typeof(T))}: {fault.Message}";
             throw new JobException("AO-JOB-0320", text, isOutcomeUnknown: true, fault);
+        }
+    }
+
+    /// <summary>Reads a reply that names its type. Stored text never loads an assembly, and can choose only among the
+    /// application's own types, simple values and collections.</summary>
+    /// <param name="own">The assemblies of the application's types.</param>
+    /// <returns>Null if the handler has returned no value.</returns>
+    /// <exception cref="JobException">The type is none of those, or does not fit.</exception>
+    public static object? ReadNamed(ByteString reply, Envelopes codecs, IEnumerable<Assembly> own)
+    {
+        if (reply.IsEmpty)
+        {
+            return null;
+        }
+
+        try
+        {
+            int end = reply.Span.IndexOf((byte)'\n');
+            string name = Encoding.UTF8.GetString(reply.Span[1..end]);
+            Type type = Type.GetType(name, _ => null, (_, part, _) => Find(part), throwOnError: true)!;
+            return codecs.CodecOf(type).Read(reply.Span[(end + 1)..].ToArray());
+        }
+        catch (Exception fault)
+        {
+            string text = "The call was applied, but its reply cannot be read here. Register the reply's type with "
+                + $"AddMessage, or use CallAsync<TReply>. {fault.Message}";
+            throw new JobException("AO-JOB-0320", text, isOutcomeUnknown: true, fault);
+        }
+
+        Type? Find(string name)
+        {
+            Type? standard = typeof(object).Assembly.GetType(name) ?? typeof(ImmutableArray).Assembly.GetType(name);
+            if (standard is null)
+            {
+                return codecs.FindType(name) ?? own.Select(one => one.GetType(name)).OfType<Type>().FirstOrDefault();
+            }
+
+            return standard.IsValueType || standard.IsAssignableTo(typeof(IEnumerable)) ? standard : null;
         }
     }
 }

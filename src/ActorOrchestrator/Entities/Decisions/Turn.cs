@@ -17,6 +17,13 @@ internal sealed class Turn(string entity, StoredMessage entry, EntityRecord befo
     /// <summary>Whether all earlier turns of the entity are committed.</summary>
     public bool FollowsCommit { get; init; }
 
+    /// <summary>Whether the entity's own inbox is full. Its commands are then not refused for another full inbox, or
+    /// two full entities that send to each other could never make room.</summary>
+    public bool IsInboxFull { get; init; }
+
+    /// <summary>Null unless it was given to the entity's actor.</summary>
+    public DateTimeOffset? BeganAt { get; set; }
+
     public ByteString? State { get; set; } = before.State;
 
     public ByteString Reply { get; set; } = ByteString.Empty;
@@ -25,4 +32,14 @@ internal sealed class Turn(string entity, StoredMessage entry, EntityRecord befo
 
     /// <summary>By name. Null cancels the reminder.</summary>
     public Dictionary<string, OutgoingMessage?> Reminders { get; } = new(StringComparer.Ordinal);
+
+    public void Delete()
+    {
+        State = null;
+        Reminders.Clear();
+        foreach (string name in before.Reminders.Keys)
+        {
+            Reminders[name] = null;
+        }
+    }
 }

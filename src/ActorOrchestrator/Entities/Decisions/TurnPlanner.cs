@@ -37,14 +37,50 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
 
         RequireLimits(turn, reminders.Count);
         Store(changes, new EntityRecord(turn.State, reminders));
-        Acknowledge(changes, turn.Reply);
+        Acknowledge(changes, turn.Entry, turn.Reply);
         return changes;
     }
 
-    public TurnChanges Skip(Turn turn)
+    /// <returns>Null if the turn needs the entity's actor.</returns>
+    public TurnChanges? TryWithoutActor(Turn turn)
+    {
+        EntityRecord record = turn.Before;
+        switch (turn.Entry.Header!.Type)
+        {
+            case EntityOrders.Delete:
+                turn.Delete();
+                turn.Reply = StoredReply.OfOrder(record.State is not null || !record.Reminders.IsEmpty);
+                return Succeed(turn);
+            case EntityOrders.CancelReminder:
+                string id = EntityOrders.ArgumentOf(turn.Entry);
+                foreach ((string name, ReminderPointer reminder) in record.Reminders)
+                {
+                    if (reminder.Id.Equals(id, StringComparison.Ordinal))
+                    {
+                        turn.Reminders[name] = null;
+                    }
+                }
+
+                turn.Reply = StoredReply.OfOrder(turn.Reminders.Count > 0);
+                return Succeed(turn);
+            default:
+                return record.HasCancelled(turn.Entry) ? Answer(turn, hasChanged: false) : null;
+        }
+    }
+
+    /// <summary>Ends a turn that leaves the entity's key alone.</summary>
+    public TurnChanges Answer(Turn turn, bool hasChanged)
     {
         var changes = new TurnChanges(turn);
-        Acknowledge(changes, ByteString.Empty);
+        Acknowledge(changes, turn.Entry, StoredReply.OfOrder(hasChanged));
+        return changes;
+    }
+
+    public TurnChanges Discard(Turn order, StoredMessage command, string reason)
+    {
+        TurnChanges changes = Answer(order, hasChanged: true);
+        changes.Discarded = command;
+        Acknowledge(changes, command, StoredReply.OfFailure(new JobException("AO-JOB-0321", reason)));
         return changes;
     }
 
@@ -54,7 +90,8 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         StoredMessage entry = turn.Entry;
         if (entry.Header is { Callers: not null })
         {
-            Acknowledge(changes, StoredReply.OfFailure(fault));
+            changes.IsFailedCall = true;
+            Acknowledge(changes, entry, StoredReply.OfFailure(fault));
             return changes;
         }
 
@@ -64,12 +101,12 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         string location = next.Name;
         if (Redelivery.IsDeadLetter(next))
         {
-            changes.Writes[EntryKey(entry.Name)] = null;
-            changes.Writes[EntryKey(next.Name)] = next.Value;
+            changes.Writes[keys.Entry(entry.Name)] = null;
+            changes.Writes[keys.Entry(next.Name)] = next.Value;
         }
         else if (next.Header!.Reminder is null)
         {
-            changes.Writes[EntryKey(next.Name)] = next.Value;
+            changes.Writes[keys.Entry(next.Name)] = next.Value;
             changes.KeepsPlace = true;
         }
         else
@@ -104,8 +141,6 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         }
     }
 
-    private string EntryKey(string name) => keys.Inbox.Entry(keys.Address, name);
-
     private string Schedule(TurnChanges changes, DateTimeOffset dueAt, string stamp, ByteString value)
     {
         string name = InboxKeys.ReminderName(dueAt, stamp);
@@ -123,9 +158,8 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         }
     }
 
-    private void Acknowledge(TurnChanges changes, ByteString reply)
+    private void Acknowledge(TurnChanges changes, StoredMessage entry, ByteString reply)
     {
-        StoredMessage entry = changes.Turn.Entry;
         Remove(changes, entry.Name);
         if (entry.Header is { Callers: not null })
         {
@@ -136,7 +170,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private void Remove(TurnChanges changes, string name)
     {
         bool isWaitingReminder = name.StartsWith(InboxKeys.Reminders, StringComparison.Ordinal);
-        changes.Writes[isWaitingReminder ? keys.Reminder(partition, name) : EntryKey(name)] = null;
+        changes.Writes[isWaitingReminder ? keys.Reminder(partition, name) : keys.Entry(name)] = null;
         if (keys.Inbox.WeightMarker(keys.Address, name) is { } marker)
         {
             changes.Writes[marker] = null;
@@ -161,6 +195,11 @@ internal sealed class TurnChanges(Turn turn)
 
     /// <summary>What the entry has become, if it is retried or a dead letter.</summary>
     public StoredMessage? Failed { get; set; }
+
+    public bool IsFailedCall { get; set; }
+
+    /// <summary>The waiting command that an order removes.</summary>
+    public StoredMessage? Discarded { get; set; }
 
     /// <summary>Whether <see cref="Failed"/> stays the entity's first command.</summary>
     public bool KeepsPlace { get; set; }

@@ -17,8 +17,6 @@ internal sealed class SchemaGate(
     ICarrier carrier, OrchestratorSetting setting, RootState state, OrchestratorClient client, Trees trees,
     Candidacy candidacy, Listeners listeners)
 {
-    private const int RefusedExit = 4;
-
     // While older members run, another process migrates, or etcd does not answer.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -244,7 +242,7 @@ internal sealed class SchemaGate(
             + "Start a newer program.";
         setting.Telemetry.SchemaNewer(stored.Target, Own);
         Note("AO-TRE-2703", reason, isFatal: true);
-        setting.Fail("AO-TRE-2703", reason, RefusedExit);
+        setting.Fail("AO-TRE-2703", reason, Limits.RefusedExit);
     }
 
     private void Note(string code, string reason, bool isFatal) => state.SchemaTrouble =

@@ -17,7 +17,9 @@ internal static class ChangeEncoder
         kinds.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal))
             ? null
             : new JobException(
-                "AO-JOB-0301", $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
+                "AO-JOB-0301",
+                $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient, or for entities "
+                + "with AddEntities or AddEntityClient.");
 
     /// <exception cref="JobException">The process has not added the kind.</exception>
     public static JobKind KindOf(string kind, List<JobKind> kinds) =>

@@ -20,4 +20,6 @@ internal static class EntityHash
 
     /// <summary>A partition has the hashes from its own start to that of the next one.</summary>
     public static long StartOf(int partition, int partitions) => ((long)partition << Bits) / partitions;
+
+    public static int PartitionOf(string id, int partitions) => (int)((((Of(id) + 1) * partitions) - 1) >> Bits);
 }

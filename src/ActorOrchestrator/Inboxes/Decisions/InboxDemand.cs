@@ -16,6 +16,9 @@ internal readonly record struct InboxDemand(JobAddress Path, int Weight, long Li
     /// <summary>How many of the new entries are reminders.</summary>
     public int Reminders { get; init; }
 
+    /// <summary>The share of etcd's quota from which it is refused; null if there is none.</summary>
+    public double? MaxStoreShare { get; init; }
+
     /// <summary>Whether the limit of all inboxes does not apply, so that other jobs cannot block this one.</summary>
     /// <param name="reminders">How many the inbox has.</param>
     public bool IsExempt(bool keepsUp, long reminders) =>

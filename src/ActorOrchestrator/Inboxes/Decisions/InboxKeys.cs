@@ -55,7 +55,13 @@ internal sealed class InboxKeys(string root)
     public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
         $"{Reminders}{Hex(dueAt.UtcTicks)}/{stamp}";
 
-    public static string DeadLetterName(string stamp) => DeadLetters + stamp;
+    /// <param name="key">See <see cref="StoredMessage.Key"/>.</param>
+    public static string DeadLetterName(string key) => DeadLetters + key;
+
+    public static string WithoutGroup(string name) => name[Commands.Length..];
+
+    /// <summary>How the keys of an entity's commands and dead letters begin.</summary>
+    public static string KeyPrefixOf(string entity) => $"{Hex(EntityHash.Of(entity))}/";
 
     /// <summary>The segment of a command, or the time of a reminder in ticks; 0 if the name has neither.</summary>
     public static long NumberOf(string name) => name.Length > 18
@@ -132,6 +138,20 @@ internal sealed class InboxKeys(string root)
 
     /// <summary>Has an entity's reply for as long as the id of its call is remembered.</summary>
     public string Reply(string stamp) => RepliesTo(stamp) + stamp;
+
+    /// <summary>Has the format, the hash and the number of partitions of a kind of entities.</summary>
+    public string EntityLayout(string kind) => $"{Entities}kind/{kind}";
+
+    /// <summary>Written by a sender that finds no layout, so that commands without a host are noticed.</summary>
+    public string UnhostedMarker(string kind) => $"{EntityLayout(kind)}/unhosted";
+
+    /// <summary>Exists while the entity has a state or a reminder.</summary>
+    public string EntityRecord(string kind, string id) => $"{Entities}state/{kind}/{IdText.Escape(id)}";
+
+    /// <returns>The key that must not exist when the message is stored; null if there is none.</returns>
+    public string? FullMarker(OutgoingMessage message) => message is { Entity: { } entity, IsExempt: false }
+        ? FullMarker(message.To.Kind, EntityHash.Of(entity))
+        : null;
 
     /// <summary>Exists while the inbox of one entity is full. Its partition writes it, so senders need not count.
     /// </summary>

@@ -66,6 +66,16 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
         request.Failure.Add(Op.Get(pointer));
     }
 
+    /// <summary>If the command is for an entity, requires that its inbox is not full.</summary>
+    public void RequireRoom(OutgoingMessage command)
+    {
+        if (keys.FullMarker(command) is { } marker)
+        {
+            request.Compare.Add(Guard.IsAbsent(marker));
+            request.Failure.Add(Op.Get(marker));
+        }
+    }
+
     /// <param name="message">A command.</param>
     /// <param name="segment">Guarded by <see cref="RequireTail"/>.</param>
     public void AddCommand(OutgoingMessage message, long segment) =>

@@ -35,6 +35,7 @@ internal sealed class MessageEncoder(int sender)
             Id = id,
             Entity = message.Entity,
             Callers = callers,
+            WantsReplyType = message.WantsReplyType,
             Trace = message.Trace,
             TraceState = message.TraceState,
         });
@@ -92,6 +93,7 @@ internal sealed class MessageEncoder(int sender)
         {
             Id = header.Id,
             Entity = header.Entity,
+            IsExempt = message.IsExempt,
             IsCall = header.Callers is not null,
             Reminder = header.Reminder,
             DueAt = header.DueAt ?? default,

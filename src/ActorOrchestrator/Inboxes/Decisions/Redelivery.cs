@@ -30,7 +30,7 @@ internal static class Redelivery
     public static StoredMessage AfterFailure(
         StoredMessage entry, string error, bool isPermanent, JobOptions options, DateTimeOffset now)
     {
-        string deadName = InboxKeys.DeadLetterName(entry.Stamp);
+        string deadName = InboxKeys.DeadLetterName(entry.Key);
         if (entry.Header is not { } before)
         {
             return new StoredMessage(deadName, entry.Value);

@@ -58,8 +58,10 @@ internal sealed record RememberedId(
 
         // A record also lists the attempts that were refused, whose keys belong to other commands.
         var ifOwn = new TxnRequest { Compare = { Guard.Value(key).EqualTo(Entry) }, Success = { Op.Delete(key) } };
+        string entryKey = InboxKeys.StampOf(Entry);
         if (JobAddress.FromPath(Job).IsEntities)
         {
+            entryKey = InboxKeys.WithoutGroup(Entry);
             ifOwn.Success.Add(Op.Delete(keys.Reply(InboxKeys.StampOf(Entry))));
         }
 
@@ -68,7 +70,7 @@ internal sealed record RememberedId(
             Compare =
             {
                 Guard.IsAbsent(keys.Entry(Job, Entry)),
-                Guard.IsAbsent(keys.Entry(Job, InboxKeys.DeadLetterName(InboxKeys.StampOf(Entry)))),
+                Guard.IsAbsent(keys.Entry(Job, InboxKeys.DeadLetterName(entryKey))),
                 Guard.CreateRevision(KeyRange.Prefix($"{key}/")).EqualTo(0),
             },
             Success = { Op.Txn(ifOwn) },

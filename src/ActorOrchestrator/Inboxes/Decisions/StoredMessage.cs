@@ -19,6 +19,13 @@ internal sealed class StoredMessage(string name, ByteString value)
 
     public string Stamp => InboxKeys.StampOf(name);
 
+    /// <summary>Names it for operators, and as a dead letter. That of an entity begins with the entity's hash.
+    /// </summary>
+    public string Key => Header?.Entity is null || IsReminder ? Stamp : InboxKeys.WithoutGroup(name);
+
+    /// <summary>The sender's id, or else the first stamp. A retry of a dead letter keeps it.</summary>
+    public string Id => Header?.Id ?? Stamp;
+
     public bool IsReminder => name.StartsWith(InboxKeys.Reminders, StringComparison.Ordinal);
 
     /// <summary>Null if it is damaged, or has a newer format.</summary>
@@ -60,7 +67,7 @@ internal sealed class StoredMessage(string name, ByteString value)
     /// <summary>Whether this command must be handled before a reminder.</summary>
     public bool Precedes(StoredMessage reminder) => ReadyAt <= reminder.ReadyAt;
 
-    public InboxEntry ToEntry(InboxEntryState state) => new(Stamp, state)
+    public InboxEntry ToEntry(InboxEntryState state) => new(Key, state)
     {
         Type = Header?.Type ?? "",
         Body = System.Text.Encoding.UTF8.GetString(Body),
@@ -108,6 +115,10 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
 
     /// <summary>Null unless it is a call. Has the entities whose handlers wait for the reply.</summary>
     public IReadOnlyList<string>? Callers { get; init; }
+
+    /// <inheritdoc cref="Envelope.WantsReplyType"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WantsReplyType { get; init; }
 
     public string? Reminder { get; init; }
 

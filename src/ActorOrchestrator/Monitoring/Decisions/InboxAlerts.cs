@@ -10,8 +10,8 @@ internal static class InboxAlerts
     public const string LateCode = "AO-JOB-0333";
 
     // A shorter failure needs nobody's attention.
-    private static readonly TimeSpan LongFailure = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongWait = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan LongFailure = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan LongWait = TimeSpan.FromMinutes(5);
 
     /// <summary>At most three alerts for each kind, so that a thousand inboxes do not hide all other alerts.</summary>
     public static IEnumerable<Alert> Of(

@@ -16,7 +16,8 @@ internal sealed record InboxLimits(int Total, IReadOnlyDictionary<string, int> K
 
     public static InboxLimits Of(OrchestratorOptions options) => new(
         options.TotalInboxLimit,
-        options.Jobs.Where(kind => kind.Options.InboxLimit != DefaultOfKind)
+        options.Jobs
+            .Where(kind => kind.Options.InboxLimit != (kind.Entities is null ? DefaultOfKind : Limits.EntityBacklog))
             .ToImmutableSortedDictionary(kind => kind.Name, kind => kind.Options.InboxLimit, StringComparer.Ordinal));
 
     public bool IsNearlyFull(InboxStatus inbox) => IsNear(inbox.Weight, LimitOf(inbox));

@@ -27,6 +27,8 @@ internal sealed record JobSummary(
     /// <inheritdoc cref="JobIndex.InboxWeight"/>
     public long InboxWeight { get; init; }
 
+    public int EntityKinds { get; init; }
+
     [JsonIgnore]
     public int Count => Jobs.Sum(tally => tally.Count);
 

@@ -22,7 +22,7 @@ internal static class JobCatalogue
             "AO-JOB-0303",
             "The stored form of a job cannot be read.",
             "Its type does not survive as JSON, has changed so that older values do not fit, or a newer release has "
-                + "written it.",
+                + "written it. Or a kind of entities is stored with other Partitions, or as a kind of jobs.",
             "Run a program that can read it, or put a new value. To replace or drop a checkpoint, run ao job reset."),
         new(
             "AO-JOB-0304",
@@ -106,11 +106,13 @@ internal static class JobCatalogue
             "AO-JOB-0322",
             "A message may have been delivered, and has no reply.",
             "The handler threw an exception, the actor did not reply in time, or its process died.",
-            "Find out whether it took effect before you send it again, or make repeating it harmless."),
+            "Find out whether it took effect before you send it again, or make repeating it harmless. "
+                + "Repeat a call to an entity with the same id."),
         new(
             "AO-JOB-0323",
             "An actor got a message, and did not reply as expected.",
-            "It replied with a Status.Failure, with another type, or with one that is not registered.",
+            "It replied with a Status.Failure, with another type, or with one that is not registered. Or the "
+                + "handler of an entity has thrown, and nothing has changed.",
             "A Status.Failure is the actor's answer, and JobException.ExceptionType has its type. Otherwise fix the "
                 + "reply; the actor may have acted on the message."),
         new(
@@ -146,17 +148,17 @@ internal static class JobCatalogue
             "If they matter, send them again. Before you delete a job, check its inbox with ao inbox show."),
         new(
             "AO-JOB-0335",
-            "The inbox of a job has reached four fifths of JobOptions.InboxLimit.",
+            "The inbox of a job or an entity has reached four fifths of InboxLimit.",
             "The job is paused or too slow, or has many reminders or dead letters. An entry above 1 KiB counts as 4, "
                 + "16 or 64. At the limit, new commands and reminders for the job are refused.",
             "Read the inbox with ao inbox show. Let the job run, discard entries, or raise InboxLimit in every "
                 + "process."),
         new(
             "AO-JOB-0336",
-            "The inboxes of all jobs together have reached four fifths of TotalInboxLimit.",
+            "All jobs have reached four fifths of TotalInboxLimit, or a kind of entities four fifths of BacklogLimit.",
             "Commands, reminders and dead letters all count, and one above 1 KiB counts as 4, 16 or 64. At the limit, "
                 + "jobs that are paused or behind take nothing, and others at most 20 reminders.",
-            "Find the entries with ao inbox list. Let their jobs run, discard entries, or raise TotalInboxLimit in "
+            "Find the entries with ao inbox list. Let their jobs run, discard entries, or raise the limit in "
                 + "every process if etcd has room."),
         new(
             "AO-JOB-0337",

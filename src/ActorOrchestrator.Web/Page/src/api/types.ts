@@ -135,7 +135,7 @@ export interface ClusterMember {
 
 export type Severity = 'error' | 'warning'
 
-export type Area = 'store' | 'election' | 'member' | 'source' | 'task' | 'lock' | 'changefeed' | 'job'
+export type Area = 'store' | 'election' | 'member' | 'source' | 'task' | 'lock' | 'changefeed' | 'job' | 'entity'
 
 export interface Concern {
   severity: Severity
@@ -178,6 +178,7 @@ export interface ClusterInfo {
   jobs: number
   lost: LostMember[]
   schedules: number
+  entityKinds: number
 }
 
 export interface Sample {
@@ -311,6 +312,7 @@ export interface JobDetail {
   checkpoint: JobText | null
   members: string[]
   failures: FailureHistory
+  isPartition: boolean
 }
 
 export type InboxEntryState = 'command' | 'reminder' | 'deadLetter'
@@ -621,4 +623,22 @@ export interface StoreInfo {
   members: StoreMember[]
   endpoints: StoreEndpoint[]
   fullAt: string | null
+}
+
+export interface EntityKindInfo {
+  kind: string
+  partitions: number
+  commands: number
+  deadLetters: number
+  examples: { id: string; since: string; lastError: string | null }[]
+}
+
+export interface EntityPage {
+  ids: string[]
+  remaining: number
+}
+
+export interface EntityDetail {
+  state: JobText | null
+  partition: JobInfo | null
 }

@@ -68,8 +68,8 @@ export const KindCommands = ({ kind }: { kind: string }) => (
   </>
 )
 
-/** The dead letters, commands and reminders of a job; nothing if it has none. */
-export function Inbox({ job }: { job: JobInfo }) {
+/** The dead letters, commands and reminders of a job or an entity; nothing if it has none. */
+export function Inbox({ job }: { job: Pick<JobInfo, 'kind' | 'id'> }) {
   const name = { kind: job.kind, id: job.id }
   const orders = (entry?: InboxEntryInfo) =>
     ['Retry', 'Discard'].map((label) => (

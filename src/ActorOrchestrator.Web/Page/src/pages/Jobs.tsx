@@ -9,7 +9,7 @@ import { usePages } from '../parts/Paged'
 import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
-import { linkWith, parameter } from '../shell/route'
+import { linkTo, linkWith, parameter } from '../shell/route'
 import { Inbox, KindCommands } from './Inbox'
 
 const tones: Record<JobState, Tone> = {
@@ -30,7 +30,7 @@ const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
 // Why a job fails matters more than why it is on its member.
 const detailsOf = (job: JobInfo) => (job.state === 'retrying' && job.lastError) || job.reason
 
-const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
+export const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
 
 // The server filters and cuts the list, so that a page costs the same with any number of jobs.
 export function Jobs() {
@@ -157,7 +157,7 @@ function Detail({ name }: { name: string }) {
   const [kind, ...id] = name.split('/')
   return (
     <Loaded live={useLive<JobDetail>(withQuery('jobs/status', { kind, id: id.join('/') }))}>
-      {({ job, value, checkpoint, members, failures }) => (
+      {({ job, value, checkpoint, members, failures, isPartition }) => (
         <Card
           isDetail
           title={name}
@@ -194,7 +194,7 @@ function Detail({ name }: { name: string }) {
               'Next attempt in': job.nextTry && <Age of={job.nextTry} />,
             }}
           />
-          <Inbox job={job} />
+          {isPartition ? <a href={linkTo('entities', { kind })}>Entities of {kind}</a> : <Inbox job={job} />}
           <Failures history={failures} />
           <Stored title="Value" of={value} absent="The value cannot be read." />
           <Stored title="Checkpoint" of={checkpoint} absent="Nothing was saved." />

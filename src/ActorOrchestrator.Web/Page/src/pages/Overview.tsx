@@ -91,6 +91,7 @@ const codes = {
 
 function linkOf({ area, subject, code }: Concern) {
   if (area === 'store' || area === 'election') return linkTo(area)
+  if (area === 'entity') return linkTo('entities', { kind: subject })
   if (code === codes.fullInboxes) return linkTo('jobs')
   if (code === codes.failedRun) return linkTo('schedules', { schedule: subject.split('/')[1] })
   if (code === codes.deadLetter || code === codes.lateCommand || code === codes.failingDelivery) {

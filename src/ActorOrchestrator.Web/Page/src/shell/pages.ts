@@ -3,6 +3,7 @@ import type { Area, ClusterInfo } from '../api/types'
 import { Api } from '../pages/Api'
 import { Changefeeds } from '../pages/Changefeeds'
 import { Election } from '../pages/Election'
+import { Entities } from '../pages/Entities'
 import { Jobs } from '../pages/Jobs'
 import { Journal } from '../pages/Journal'
 import { Keys } from '../pages/Keys'
@@ -32,6 +33,14 @@ export const pages: Page[] = [
   { name: 'overview', title: 'Overview', key: 'o', view: Overview },
   { name: 'election', title: 'Election', key: 'e', view: Election, area: 'election' },
   { name: 'trees', title: 'Actor trees', key: 'r', view: Trees, area: 'member' },
+  {
+    name: 'entities',
+    title: 'Entities',
+    key: 'n',
+    view: Entities,
+    area: 'entity',
+    applies: (info) => info.entityKinds > 0,
+  },
   { name: 'jobs', title: 'Jobs', key: 'b', view: Jobs, area: 'job', applies: (info) => info.jobs > 0 },
   { name: 'schedules', title: 'Schedules', key: 'h', view: Schedules, applies: (info) => info.schedules > 0 },
   { name: 'keys', title: 'Keys', key: 'k', view: Keys },

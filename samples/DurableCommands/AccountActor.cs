@@ -1,7 +1,7 @@
 using ActorOrchestrator;
 using Akka.Actor;
 
-namespace Accounts;
+namespace DurableCommands;
 
 internal sealed record Account(string Owner);
 

@@ -1,0 +1,39 @@
+using ActorOrchestrator;
+using ActorOrchestrator.Testing;
+using Akka.TestKit.Xunit2;
+using Microsoft.AspNetCore.Mvc.Testing;
+
+namespace Cart_Service.Tests;
+
+public sealed class CartTests() : TestKit("akka.test.single-expect-default = 30s")
+{
+    [Fact]
+    public async Task A_cart_keeps_its_items_until_it_was_unused_for_30_days()
+    {
+        await using TestHosts host = await TestHosts.StartOneAsync(Sys, o => o.AddEntities<CartActor, Cart>("carts"));
+        IEntities<Cart> carts = host.Entities<Cart>();
+        carts.RefOf("ann").Tell(new AddItem("tea"), TestActor);
+        await ExpectMsgAsync(1);
+
+        await host.AdvanceCalendarAsync(TimeSpan.FromDays(29)); // This also passivates the cart.
+        Assert.Equal(2, await carts.CallAsync<int>("ann", new AddItem("milk")));
+
+        await host.AdvanceCalendarAsync(TimeSpan.FromDays(31));
+        Assert.Null(await carts.GetStateAsync("ann"));
+    }
+
+    [Fact]
+    public async Task A_request_that_is_repeated_after_a_crash_gets_its_first_reply()
+    {
+        await using TestHosts hosts = TestHosts.Of(prepare => new WebApplicationFactory<Program>()
+            .WithWebHostBuilder(web => web.ConfigureServices(prepare)).Services);
+        await hosts.StartAsync("a", "b");
+        IEntities<Cart> carts = hosts.Entities<Cart>();
+        await carts.CallAsync("ann", new AddItem("tea"), id: "1");
+
+        await hosts.KillAsync(await hosts.WhereIsAsync("ann"));
+
+        Assert.Equal(2, await carts.CallAsync<int>("ann", new AddItem("milk"), id: "2"));
+        Assert.Equal(1, await carts.CallAsync<int>("ann", new AddItem("tea"), id: "1"));
+    }
+}

@@ -1,0 +1,20 @@
+using ActorOrchestrator;
+using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Web;
+using Cart_Service;
+
+WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
+
+// The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
+builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd().AddEntities<CartActor, Cart>("carts"));
+builder.Services.AddActorOrchestratorWeb();
+
+// Every process answers, wherever the actor runs. A request that repeats its id gets the first reply.
+WebApplication app = builder.Build();
+app.MapPut("/carts/{id}/items/{request}", (string id, string request, AddItem item, IEntities<Cart> carts) =>
+    carts.CallAsync<int>(id, item, id: request));
+app.MapGet("/carts/{id}", async (string id, IEntities<Cart> carts) =>
+    await carts.GetStateAsync(id) is { } cart ? Results.Ok(cart) : Results.NotFound());
+app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
+app.Run();

@@ -1,0 +1,69 @@
+using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Entities;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>The entities. They are read from etcd on request, which activates none.</summary>
+internal static class EntityRoutes
+{
+    private const int DefaultPageSize = 50;
+    private const int MaxPageSize = 10_000;
+
+    public static void Map(RouteGroupBuilder entities)
+    {
+        entities.MapGet("", ListKindsAsync).WithSummary("The kinds of entities, and what waits for them.");
+        entities.MapGet("/ids", ListAsync).WithSummary("A page of the ids of one kind.");
+        entities.MapGet("/status", ShowAsync).WithSummary("The state and the partition of one entity.");
+        entities.MapDelete("", DeleteAsync).WithSummary("Deletes the state and the reminders of one entity.");
+    }
+
+    public static string DeletionOf(string kind, string id) =>
+        $"The state and the reminders of {kind}/{id} will be deleted permanently, after the commands that are waiting.";
+
+    public static string OutcomeOf(string kind, string id, bool hasExisted) =>
+        hasExisted ? $"{kind}/{id} is deleted." : $"{kind}/{id} had no state and no reminder, so nothing has changed.";
+
+    private static async Task<ImmutableArray<EntityKindInfo>> ListKindsAsync([AsParameters] ClusterCall call) =>
+        await EntityKindInfo.ListAsync((await call.SubjectAsync()).Jobs(), call.Aborted());
+
+    private static async Task<EntityPage> ListAsync(
+        [AsParameters] ClusterCall call, string kind, string? after, int? limit)
+    {
+        if (limit is < 1 or > MaxPageSize)
+        {
+            throw ApiException.Invalid($"limit must be 1 to {MaxPageSize}.");
+        }
+
+        EntityStoreClient entities = await FindAsync(call, kind);
+        (ImmutableArray<string> ids, long remaining) =
+            await entities.ListPageAsync(limit ?? DefaultPageSize, after, call.Aborted());
+        return new EntityPage(ids, remaining);
+    }
+
+    private static async Task<EntityDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
+    {
+        JobRoutes.RequireName(kind, id);
+        EntityStatus entity = await (await FindAsync(call, kind)).GetAsync(id, call.Aborted());
+        JobClient jobs = (await call.SubjectAsync()).Jobs();
+        JobStatus? job = entity.Partition is { } number ? await jobs.GetStatusAsync(kind, number, call.Aborted()) : null;
+        return new EntityDetail(
+            KeyValues.OfJob(entity.State), job is null ? null : JobInfo.Of(job, inbox: null, await call.LookAsync()));
+    }
+
+    private static async Task<NodeAnswer> DeleteAsync(
+        [AsParameters] ClusterCall call, string kind, string id, bool? dryRun)
+    {
+        JobRoutes.RequireName(kind, id);
+        EntityStoreClient entities = await FindAsync(call, kind);
+        return dryRun is true
+            ? NodeAnswer.Preview(DeletionOf(kind, id))
+            : new NodeAnswer("done", OutcomeOf(kind, id, await entities.Repairs.DeleteAsync(id, call.Aborted())));
+    }
+
+    private static async Task<EntityStoreClient> FindAsync(ClusterCall call, string kind) =>
+        await (await call.SubjectAsync()).Jobs().FindEntitiesAsync(kind, call.Aborted())
+        ?? throw ApiException.Missing("kind of entities", kind);
+}

@@ -1,0 +1,41 @@
+using System.ComponentModel;
+using ActorOrchestrator.Entities;
+
+namespace ActorOrchestrator.Dashboard.Contracts;
+
+/// <summary>A kind of entities.</summary>
+internal sealed record EntityKindInfo(
+    string Kind,
+    [Description("The number of its jobs; 0 if no process has ever hosted it.")] int Partitions,
+    [Description("Commands that are not handled yet.")] long Commands,
+    long DeadLetters,
+    [Description("Up to 150 entities that have dead letters, errors or waiting commands.")]
+    ImmutableArray<EntityExample> Examples)
+{
+    public static async Task<ImmutableArray<EntityKindInfo>> ListAsync(JobClient jobs, CancellationToken stop)
+    {
+        List<EntityKindInfo> kinds = [];
+        foreach ((string kind, int partitions) in await jobs.ListEntityKindsAsync(stop))
+        {
+            (InboxStatus total, ImmutableArray<LateEntity> late) =
+                await new EntityStoreClient(jobs.Inboxes, kind).GetBacklogAsync(stop);
+            IEnumerable<EntityExample> examples = late.Select(one => new EntityExample(one.Id, one.Since, one.Error));
+            kinds.Add(new EntityKindInfo(kind, partitions, total.Commands, total.DeadLetters, [.. examples]));
+        }
+
+        return [.. kinds];
+    }
+}
+
+/// <summary>An entity with a message that it has not handled.</summary>
+internal sealed record EntityExample(
+    string Id, [Description("When the message was stored or became due.")] DateTimeOffset Since, string? LastError);
+
+/// <summary>A page of the entities that have a state or a reminder.</summary>
+internal sealed record EntityPage(
+    ImmutableArray<string> Ids, [Description("How many there are on this page and after it.")] long Remaining);
+
+/// <summary>One entity. The routes of inboxes show and change its messages.</summary>
+internal sealed record EntityDetail(
+    [Description("Null if it has no state.")] JobText? State,
+    [Description("The job that runs it; null if there is none.")] JobInfo? Partition);

@@ -1,0 +1,144 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Inboxes;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Entities;
+
+/// <summary>Deletes the entities of one kind, and retries and discards their messages, for an operator. Thread-safe.
+/// </summary>
+/// <remarks>An entity of null stands for all. What fails throws a <see cref="JobException"/>.</remarks>
+internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient store)
+{
+    private const int OrdersAtOnce = 100;
+
+    private static readonly TimeSpan FirstPoll = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan LastPoll = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+
+    private EntityKeys Keys => store.Keys;
+
+    public Task<bool> DeleteAsync(string entity, CancellationToken cancel) =>
+        OrderAsync(entity, EntityOrders.Delete, argument: "", cancel);
+
+    public Task<int> RetryAsync(string? entity, string? key, CancellationToken cancel) =>
+        JobClient.Guarded(mayWrite: true, () => inboxes.Repairs.RetryAsync(Keys.Address, key, cancel, entity));
+
+    /// <summary>Deletes the entry with a key, whatever its state, or else the dead letters.</summary>
+    public async Task<int> DiscardAsync(string? entity, string? key, CancellationToken cancel)
+    {
+        if (key is not null && await DiscardWaitingAsync(entity, key, cancel).ConfigureAwait(false))
+        {
+            return 1;
+        }
+
+        return await JobClient
+            .Guarded(mayWrite: true, () => inboxes.Repairs.DiscardAsync(Keys.Address, key, cancel, entity))
+            .ConfigureAwait(false);
+    }
+
+    public async Task<bool> CancelReminderAsync(string entity, string name, CancellationToken cancel)
+    {
+        (EntityRecord record, _) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
+        return record.Reminders.TryGetValue(name, out ReminderPointer? reminder)
+            && await OrderAsync(entity, EntityOrders.CancelReminder, reminder.Id, cancel).ConfigureAwait(false);
+    }
+
+    /// <summary>Ends the backoff of failing commands, and for one entity also that of its reminders.</summary>
+    public Task<int> RetryNowAsync(string? entity, CancellationToken cancel) => JobClient.Guarded(mayWrite: true, async () =>
+    {
+        int retried = entity is null ? 0 : await RetryRemindersAsync(entity, cancel).ConfigureAwait(false);
+        KeyRange commands = entity is null
+            ? Keys.Inbox.Entries(Keys.Address, InboxKeys.Commands)
+            : Keys.Entries(InboxKeys.Commands, entity);
+        List<string> failing = [];
+        await foreach (RangePage page in inboxes.Etcd.Kv.RangePagesAsync(commands, null, cancel).ConfigureAwait(false))
+        {
+            failing.AddRange(page.Kvs.Select(entry => store.EntryOf(entry).Header)
+                .Where(header => header is { RetryAt: not null, Reminder: null }).Select(header => header!.Entity!));
+        }
+
+        foreach (string[] some in failing.Chunk(OrdersAtOnce))
+        {
+            await Task.WhenAll(some.Select(id => OrderAsync(id, EntityOrders.RetryNow, "", cancel))).ConfigureAwait(false);
+        }
+
+        return retried + failing.Count;
+    });
+
+    // If the partition moves one too, the entity's key makes it skip the second copy.
+    private async Task<int> RetryRemindersAsync(string entity, CancellationToken cancel)
+    {
+        (EntityRecord record, int? partition) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
+        RangeResponse[] read = await store.ReadAsync(store.ReminderReads(record, partition), cancel).ConfigureAwait(false);
+        int retried = 0;
+        foreach (KeyValue stored in read.SelectMany(range => range.Kvs))
+        {
+            if (Redelivery.WithoutBackoff(Keys.ReminderOf(stored)) is { } ready)
+            {
+                var waiting = KeyRange.Single(stored.Key);
+                string entry = Keys.Entry(InboxKeys.CommandName(EntityHash.Of(entity), ready.Stamp));
+                await new EtcdCommitStore(inboxes.Etcd).TxnAsync(new()
+                {
+                    Compare = { Guard.ModRevision(waiting).EqualTo(stored.ModRevision) },
+                    Success = { Op.Delete(waiting), Op.Put(ByteString.CopyFromUtf8(entry), ready.Value) },
+                }).ConfigureAwait(false);
+                retried++;
+            }
+        }
+
+        return retried;
+    }
+
+    private async Task<bool> DiscardWaitingAsync(string? entity, string key, CancellationToken cancel)
+    {
+        if (await ReadAsync(Keys.Entry(InboxKeys.Commands + key), cancel).ConfigureAwait(false) is { } stored
+            && store.EntryOf(stored) is { Header.Entity: { } receiver } command)
+        {
+            await inboxes.Repairs.ReleaseNameAsync(Keys.Address, command, cancel).ConfigureAwait(false);
+            return await OrderAsync(receiver, EntityOrders.Discard, $"{key}\nAn operator has discarded it.", cancel)
+                .ConfigureAwait(false);
+        }
+
+        if (entity is null)
+        {
+            return false;
+        }
+
+        (EntityRecord record, _) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
+        ReminderPointer? reminder =
+            record.Reminders.Values.FirstOrDefault(one => key.Equals(InboxKeys.StampOf(one.Entry), StringComparison.Ordinal));
+        return reminder is not null
+            && await OrderAsync(entity, EntityOrders.CancelReminder, reminder.Id, cancel).ConfigureAwait(false);
+    }
+
+    // A tool sends few orders, and must leave no watch behind.
+    private async Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel)
+    {
+        TimeProvider time = inboxes.Time;
+        OutgoingMessage order = inboxes.Encoder.Command(
+            EntityOrders.Of(store.Kind, entity, type, argument), id: null, time.GetUtcNow(), span: null, callers: []);
+        await inboxes.Sender.SendAsync(order, new JobOptions(), revived: null, cancel).ConfigureAwait(false);
+        long start = time.GetTimestamp();
+        for (int polls = 0; time.GetElapsedTime(start) < Patience; polls++)
+        {
+            await Task.Delay(Backoff.Doubled(FirstPoll, LastPoll, polls), time, cancel).ConfigureAwait(false);
+            if (await ReadAsync(Keys.Inbox.Reply(order.Stamp), cancel).ConfigureAwait(false) is { } reply)
+            {
+                StoredReply.RequireSuccess(reply.Value, $"{store.Kind}/{entity}");
+                return reply.Value == StoredReply.OfOrder(hasChanged: true);
+            }
+        }
+
+        throw new JobException(
+            "AO-JOB-0322",
+            $"The request is stored, but {store.Kind}/{entity} has not carried it out yet: its partition does not run, "
+            + "or earlier commands wait. Run `ao entity show`.",
+            isOutcomeUnknown: true);
+    }
+
+    private async Task<KeyValue?> ReadAsync(string key, CancellationToken cancel) =>
+        (await store.ReadAsync([Op.Get(key)], cancel).ConfigureAwait(false))[0].Kvs.FirstOrDefault();
+}

@@ -1,0 +1,63 @@
+namespace ActorOrchestrator.Entities;
+
+/// <summary>Lets tools treat the inboxes of jobs and of entities alike. The name of the kind tells them apart.
+/// </summary>
+internal static class EntityToolsClient
+{
+    /// <inheritdoc cref="EntityStoreClient.ListKindsAsync"/>
+    public static Task<SortedDictionary<string, int>> ListEntityKindsAsync(
+        this JobClient jobs, CancellationToken cancel) => JobClient.Guarded(
+            mayWrite: false, () => EntityStoreClient.ListKindsAsync(jobs.Inboxes.Etcd, jobs.Inboxes.Keys, cancel));
+
+    /// <returns>Null unless it is a kind of entities.</returns>
+    public static async Task<EntityStoreClient?> FindEntitiesAsync(
+        this JobClient jobs, string kind, CancellationToken cancel)
+    {
+        SortedDictionary<string, int> kinds = await jobs.ListEntityKindsAsync(cancel).ConfigureAwait(false);
+        if (!kinds.TryGetValue(kind, out int partitions))
+        {
+            return null;
+        }
+
+        // A client may have taken a kind of jobs for entities.
+        bool isOfJobs = partitions == 0
+            && !(await jobs.ListPageAsync(kind, limit: 1, after: null, cancel).ConfigureAwait(false)).IsEmpty;
+        return isOfJobs ? null : new EntityStoreClient(jobs.Inboxes, kind);
+    }
+
+    /// <returns>Null if there is no such job. Every id of an entity has an inbox.</returns>
+    public static async Task<InboxStatus?> GetAnyInboxAsync(
+        this JobClient jobs, string kind, string id, CancellationToken cancel) =>
+        await jobs.FindEntitiesAsync(kind, cancel).ConfigureAwait(false) is { } entities
+            ? (await entities.GetAsync(id, cancel).ConfigureAwait(false)).Inbox
+            : await jobs.GetInboxAsync(kind, id, cancel).ConfigureAwait(false);
+
+    /// <summary>Inboxes whose counts add up to those of the kind.</summary>
+    public static async Task<ImmutableArray<InboxStatus>> CountInboxesAsync(
+        this JobClient jobs, string kind, CancellationToken cancel) =>
+        await jobs.FindEntitiesAsync(kind, cancel).ConfigureAwait(false) is { } entities
+            ? [(await entities.GetBacklogAsync(cancel).ConfigureAwait(false)).Total]
+            : await jobs.ListInboxesAsync(kind, cancel).ConfigureAwait(false);
+
+    /// <summary>The inboxes of up to 150 entities for each kind that have commands or errors.</summary>
+    /// <param name="kind">Null for all kinds.</param>
+    public static async Task<List<InboxStatus>> SampleEntityInboxesAsync(
+        this JobClient jobs, string? kind, CancellationToken cancel)
+    {
+        List<InboxStatus> inboxes = [];
+        IEnumerable<string> kinds = (await jobs.ListEntityKindsAsync(cancel).ConfigureAwait(false)).Keys;
+        foreach (string name in kinds.Where(name => name.Equals(kind ?? name, StringComparison.Ordinal)))
+        {
+            var entities = new EntityStoreClient(jobs.Inboxes, name);
+            foreach (LateEntity late in (await entities.GetBacklogAsync(cancel).ConfigureAwait(false)).Examples)
+            {
+                if (await entities.GetAsync(late.Id, cancel).ConfigureAwait(false) is { Inbox.Entries: [_, ..] } found)
+                {
+                    inboxes.Add(found.Inbox with { Entries = [] });
+                }
+            }
+        }
+
+        return inboxes;
+    }
+}

@@ -1,0 +1,66 @@
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
+
+namespace ActorOrchestrator.Monitoring;
+
+/// <summary>Adds the entities to a summary of the jobs. Its reads grow neither with their number nor with their calls.
+/// Calls do not overlap.</summary>
+internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, TimeProvider time)
+{
+    private SortedDictionary<string, int> _kinds = new(StringComparer.Ordinal);
+    private long _revision;
+
+    /// <inheritdoc cref="JobIndexClient.SummarizeAsync" path="/param"/>
+    public async Task<JobSummary> AddToAsync(JobSummary jobs, long revision, InboxLimits limits, CancellationToken stop)
+    {
+        if (revision != _revision)
+        {
+            _kinds = await EntityStoreClient.ListKindsAsync(etcd, keys, stop).ConfigureAwait(false);
+            _revision = revision;
+        }
+
+        foreach ((string kind, int partitions) in _kinds)
+        {
+            JobTally[] states = [.. jobs.Jobs.Where(tally => IsOwn(tally.Kind))];
+            EntityBacklog backlog = await ReadAsync(new(kind, partitions, states), stop).ConfigureAwait(false);
+            bool isOfJobs = partitions == 0 && states is not [];
+            jobs = jobs with
+            {
+                EntityKinds = _kinds.Count,
+                Alerts = jobs.Alerts.AddRange(backlog.AlertsAt(time.GetUtcNow(), limits)),
+                Inboxes = isOfJobs ? jobs.Inboxes : jobs.Inboxes.RemoveAll(tally => IsOwn(tally.Kind)).Add(backlog.Tally),
+            };
+
+            bool IsOwn(string name) => name.Equals(kind, StringComparison.Ordinal);
+        }
+
+        return jobs;
+    }
+
+    private async Task<EntityBacklog> ReadAsync(EntityBacklog kind, CancellationToken stop)
+    {
+        var own = new EntityKeys(keys, kind.Kind);
+        List<RequestOp> reads =
+        [
+            Op.Get(KeyRange.Prefix(own.Reports)),
+            InboxClient.First(keys.Entries(own.Address, InboxKeys.DeadLetters), limit: 1),
+        ];
+        if (kind.NeedsCount)
+        {
+            // Not otherwise, because etcd also walks all commands that were handled since its last compaction.
+            reads.Add(TxnParts.Count(keys.Entries(own.Address, InboxKeys.Commands)));
+        }
+
+        RangeResponse[] read = await EntityStoreClient.ReadAsync(etcd, reads, stop).ConfigureAwait(false);
+        return kind with
+        {
+            Reports = [.. read[0].Kvs.Select(report => PartitionReport.Decode(report.Value)).OfType<PartitionReport>()],
+            DeadLetters = read[1].Count,
+            FirstDeadLetter = read[1].Kvs is [var dead] ? LateEntity.Of(StoredMessage.Of(keys, dead)) : null,
+            CountedCommands = kind.NeedsCount ? read[2].Count : null,
+        };
+    }
+}
