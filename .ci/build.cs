@@ -21,7 +21,7 @@ const string Help = """
         --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
-                            jobs durable, jobs scale, migration, mysql or capture with the rows wanted
+                            jobs durable, jobs scale, entities, migration, mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it
@@ -181,13 +181,14 @@ int Run()
 
 int Bench()
 {
-    if (passedOn is ["mysql", ..])
+    if (passedOn is ["mysql" or "entities", ..])
     {
         // As in ao: threads that spin take their time from the servers on the same cores.
         Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
     }
 
-    if (passedOn is ["jobs", "scale" or "durable", ..] && InTurn(BuildRunner, () => CallRunner("bench")) != 0)
+    bool needsCurrentEtcd = passedOn is ["jobs", "scale" or "durable", ..] or ["entities", ..];
+    if (needsCurrentEtcd && InTurn(BuildRunner, () => CallRunner("bench")) != 0)
     {
         return 1;
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Benchmarks.Core;
+using Benchmarks.Entities;
 using Benchmarks.Etcd;
 using Benchmarks.Jobs;
 using Benchmarks.Jobs.Durable;
@@ -24,6 +25,12 @@ if (args is [ScaleProgram.Verb, var member, var etcd, var inboxLimit])
 {
     await ScaleProgram.RunAsync(member, etcd, inboxLimit);
     return Environment.ExitCode; // The orchestrator sets it if its drain is cut off.
+}
+
+if (args is [BankProgram.Verb, var bank])
+{
+    await BankProgram.RunAsync(bank);
+    return 0;
 }
 
 if (args is [SoakProgram.Verb, .. var settings])
@@ -60,6 +67,8 @@ switch (args)
         return await ScaleBenchmarks.RunAsync(rows);
     case ["jobs", .. var rows]:
         return await JobBenchmarks.RunAsync(rows);
+    case ["entities", .. var rows]:
+        return await EntityBenchmarks.RunAsync(rows);
     case ["migration", .. var rows]:
         return await MigrationBenchmarks.RunAsync(rows);
     case ["mysql", .. var rows]:
@@ -75,7 +84,7 @@ switch (args)
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
                 + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, jobs scale, "
-                + "migration, mysql, capture or soak with their rows.");
+                + "entities, migration, mysql, capture or soak with their rows.");
         return 2;
 }
 

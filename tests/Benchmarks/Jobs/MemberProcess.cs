@@ -16,10 +16,10 @@ internal sealed class MemberProcess : IDisposable
     private readonly Channel<string> _log = Channel.CreateBounded<string>(
         new BoundedChannelOptions(LogLinesKept) { FullMode = BoundedChannelFullMode.DropOldest });
 
-    public MemberProcess(string name, string[] program, Witness witness)
+    public MemberProcess(string name, string[] program, Witness witness, string? assembly = null)
     {
         (Name, _witness) = (name, witness);
-        string[] arguments = [typeof(MemberProgram).Assembly.Location, .. program];
+        string[] arguments = [assembly ?? typeof(MemberProgram).Assembly.Location, .. program];
         _process = Process.Start(new ProcessStartInfo("dotnet", arguments)
         {
             UseShellExecute = false,
@@ -44,6 +44,9 @@ internal sealed class MemberProcess : IDisposable
         await _process.StandardInput.WriteLineAsync(command);
         return await ResultAsync();
     }
+
+    public async Task<double> MeasureAsync(string command) =>
+        double.Parse(await CallAsync(command), CultureInfo.InvariantCulture);
 
     /// <summary>Waits for the result of its start, or of a command.</summary>
     public async Task<string> ResultAsync()

@@ -8,11 +8,18 @@ using Microsoft.Extensions.Logging;
 using Wolverine;
 using Wolverine.Postgresql;
 
-// Puts the load of "bench jobs durable" on one peer, and prints its rate and the time of a lone command.
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+if (args is ["orleans", var role, var database, var siloPort, var gatewayPort])
+{
+    await OrleansProgram.RunAsync(isSilo: role is "silo", database, siloPort, gatewayPort);
+    return 0;
+}
+
+// Puts the load of "bench jobs durable" on one peer, and prints its rate and the time of a lone command.
 if (args is not [("wolverine" or "hangfire") and var peer, var connection])
 {
-    await Console.Error.WriteLineAsync("Usage: Peers wolverine|hangfire CONNECTION_STRING");
+    await Console.Error.WriteLineAsync(
+        "Usage: Peers wolverine|hangfire CONNECTION_STRING, or Peers orleans silo|client CONNECTION_STRING PORT PORT");
     return 2;
 }
 

@@ -1,0 +1,116 @@
+using ActorOrchestrator;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.TestSupport;
+using Benchmarks.Jobs;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Benchmarks.Entities;
+
+/// <param name="Etcd">A connection string.</param>
+internal sealed record BankSettings(string Name, string Etcd)
+{
+    public bool IsClient { get; init; }
+
+    /// <summary>If set, the host runs the embedded server at <see cref="Etcd"/>, with its data here.</summary>
+    public string? EmbeddedFolder { get; init; }
+
+    /// <summary>Short sessions and constant passivation, instead of the default options.</summary>
+    public bool ExpectsFaults { get; init; }
+}
+
+/// <summary>A host that runs the accounts, or only calls them.</summary>
+internal sealed class BankHost(IHost host) : IAsyncDisposable
+{
+    public const string Root = "/app/";
+
+    public static readonly TimeSpan ShortSession = TimeSpan.FromSeconds(3);
+
+    public static int Partitions { get; } = new EntityOptions<Balance>().Partitions;
+
+    public IEntities<Balance> Accounts { get; } = host.Services.GetRequiredService<IEntities<Balance>>();
+
+    public static async Task<BankHost> StartAsync(BankSettings settings)
+    {
+        HostApplicationBuilder builder = IMember.Builder();
+        if (settings is { IsClient: true, ExpectsFaults: true })
+        {
+            builder.Logging.SetMinimumLevel(LogLevel.Error);
+        }
+
+        if (settings.EmbeddedFolder is { } folder)
+        {
+            builder.Services.AddEmbeddedEtcd(
+                folder, server => server.ListenClientUrls.Add(EtcdEndpoint.Parse(settings.Etcd)));
+        }
+
+        builder.Services.AddActorOrchestrator("app", options => Configure(options, settings));
+        IHost host = builder.Build();
+        await host.StartAsync();
+        return new BankHost(host);
+    }
+
+    /// <summary>Waits until all partitions run, on exactly these members and in equal shares.</summary>
+    public static Task UntilBalancedAsync(IEtcdClient etcd, params string[] members)
+    {
+        var jobs = new JobClient(etcd, KeyPrefix.Of(Root));
+        return RealTime.UntilAsync(IsBalancedAsync, every: TimeSpan.FromMilliseconds(10));
+
+        async Task<bool> IsBalancedAsync()
+        {
+            ILookup<string?, JobStatus> running = (await jobs.ListAsync(Account.Kind))
+                .Where(job => job.State is JobState.Running).ToLookup(job => job.Member, StringComparer.Ordinal);
+            int[] shares = [.. members.Select(member => running[member].Count())];
+            return shares.Sum() == Partitions && shares.Max() - shares.Min() <= 1;
+        }
+    }
+
+    public Task<long> DepositAsync(string account) =>
+        Accounts.CallAsync<long>(account, new Deposit(1), $"{Guid.NewGuid():N}");
+
+    public Task WaitForShutdownAsync() => host.WaitForShutdownAsync();
+
+    public async ValueTask DisposeAsync()
+    {
+        await host.StopAsync();
+        host.Dispose();
+    }
+
+    private static void Configure(OrchestratorOptions options, BankSettings settings)
+    {
+        options.MemberId = settings.Name;
+        if (settings.EmbeddedFolder is null)
+        {
+            options.UseEtcd(settings.Etcd);
+        }
+        else
+        {
+            options.UseEmbeddedEtcd();
+        }
+
+        Action<EntityOptions<Balance>>? configure = null;
+        if (settings.ExpectsFaults)
+        {
+            options.SessionTtl = ShortSession;
+            configure = entities =>
+            {
+                entities.MaxActive = 2 * Partitions;
+                entities.IdleTimeout = TimeSpan.FromMilliseconds(100);
+                entities.CallTimeout = TimeSpan.FromSeconds(2); // Less than a failover, so that callers must retry.
+                entities.DuplicateWindow = TimeSpan.FromDays(1); // The ledger repeats calls of any age.
+            };
+        }
+
+        if (settings.IsClient)
+        {
+            options.AddEntityClient(Account.Kind, configure);
+        }
+        else
+        {
+            options.AddEntities<Account, Balance>(Account.Kind, configure);
+        }
+    }
+}
