@@ -1,6 +1,6 @@
-using DurableCommands;
 using ActorOrchestrator;
 using ActorOrchestrator.EtcdServer;
+using DurableCommands;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

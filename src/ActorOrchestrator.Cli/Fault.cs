@@ -61,7 +61,7 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         CliException refused => refused.Fault,
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
-        JobException { Code: "AO-JOB-0322" } late =>
+        JobException { Code: JobException.NoReplyCode } late =>
             new CliException(late.Code, late.Reason(), exit: ExitCodes.StillGoing).Fault,
         JobException refused => new CliException(refused.Code, refused.Reason()).Fault,
         MigrationException failed => MigrationFaults.Of(failed),

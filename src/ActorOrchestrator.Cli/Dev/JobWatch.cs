@@ -12,8 +12,8 @@ namespace ActorOrchestrator.Cli.Dev;
 internal sealed class JobWatch(IEtcdClient etcd, KeyPrefix root)
 {
     private readonly JobClient _jobs = new(etcd, root);
-    private readonly CheckedJson<DemoAccountActor.Balance> _balances = new();
-    private readonly CheckedJson<DemoAccountActor.Deposit> _deposits = new();
+    private readonly CheckedJson<DemoBalance> _balances = new();
+    private readonly CheckedJson<DemoDeposit> _deposits = new();
 
     public async Task<JobsView> ReadAsync(ImmutableArray<NodeProcess> nodes, CancellationToken stop)
     {
@@ -31,7 +31,7 @@ internal sealed class JobWatch(IEtcdClient etcd, KeyPrefix root)
         RangeResponse[] read = await store.ReadAsync(
             [Op.Get(KeyRange.Prefix(store.Keys.Records)), Op.Get(KeyRange.Prefix(store.Keys.Entry("")))], stop);
         IEnumerable<StoredMessage> deposits =
-            read[1].Kvs.Select(store.EntryOf).Where(entry => entry.Header?.Type is nameof(DemoAccountActor.Deposit));
+            read[1].Kvs.Select(store.EntryOf).Where(entry => entry.Header?.Type is nameof(DemoDeposit));
         return new AccountsView(
             [.. read[0].Kvs.Select(record => _balances.Read(EntityRecord.Of(record).State!.Span))],
             deposits.Sum(deposit => _deposits.Read(deposit.Body).Cents));

@@ -40,7 +40,8 @@ internal static class CounterJobs
 
     /// <summary>Every member puts all of them: the same value again changes nothing.</summary>
     public static Task PutAsync(IJobs<long> jobs, CancellationToken stop) => Task.WhenAll(Enumerable.Range(1, Count)
-        .Select(number => RepeatIfLostAsync(() => jobs.PutAsync(FormattableString.Invariant($"c{number:00}"), 1, stop))));
+        .Select(number => RepeatIfLostAsync(
+            () => jobs.PutAsync(FormattableString.Invariant($"c{number:00}"), 1, stop))));
 
     public static async Task RepeatIfLostAsync(Func<Task> put)
     {

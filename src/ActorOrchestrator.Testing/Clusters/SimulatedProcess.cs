@@ -69,7 +69,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
         _sender = new MessageSender(
             Setting, send => _root.Tell(send, this), JobClient.InboxesOf, CancellationToken.None);
-        _ = DeclaredJobs.PutAsync(Setting, CancellationToken.None);
+        _ = DeclaredJobs.PutAsync(Setting, EntityKind.FindConflictAsync, CancellationToken.None);
     }
 
     public string Name { get; }

@@ -394,7 +394,7 @@ public sealed class TestHosts : IAsyncDisposable
             if (await jobs.FindEntitiesAsync(name, default).ConfigureAwait(false) is { } entities)
             {
                 EntityStatus entity = await entities.GetAsync(id, default).ConfigureAwait(false);
-                jobId = entity.Exists || kind is not null ? entity.Partition : null;
+                jobId = entity.Exists || kind is not null ? entity.PartitionId : null;
             }
 
             if (jobId is not null && await jobs.GetStatusAsync(name, jobId).ConfigureAwait(false) is { } job)

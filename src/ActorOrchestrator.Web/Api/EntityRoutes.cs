@@ -20,6 +20,20 @@ internal static class EntityRoutes
         entities.MapDelete("", DeleteAsync).WithSummary("Deletes the state and the reminders of one entity.");
     }
 
+    public static async Task<ImmutableArray<EntityKindInfo>> ReadKindsAsync(JobClient jobs, CancellationToken stop)
+    {
+        List<EntityKindInfo> kinds = [];
+        foreach ((string kind, int partitions) in await jobs.ListEntityKindsAsync(stop))
+        {
+            (InboxStatus total, ImmutableArray<LateEntity> late) =
+                await new EntityStoreClient(jobs.Inboxes, kind).GetBacklogAsync(stop);
+            IEnumerable<EntityExample> examples = late.Select(one => new EntityExample(one.Id, one.Since, one.Error));
+            kinds.Add(new EntityKindInfo(kind, partitions, total.Commands, total.DeadLetters, [.. examples]));
+        }
+
+        return [.. kinds];
+    }
+
     public static string DeletionOf(string kind, string id) =>
         $"The state and the reminders of {kind}/{id} will be deleted permanently, after the commands that are waiting.";
 
@@ -27,7 +41,7 @@ internal static class EntityRoutes
         hasExisted ? $"{kind}/{id} is deleted." : $"{kind}/{id} had no state and no reminder, so nothing has changed.";
 
     private static async Task<ImmutableArray<EntityKindInfo>> ListKindsAsync([AsParameters] ClusterCall call) =>
-        await EntityKindInfo.ListAsync((await call.SubjectAsync()).Jobs(), call.Aborted());
+        await ReadKindsAsync((await call.SubjectAsync()).Jobs(), call.Aborted());
 
     private static async Task<EntityPage> ListAsync(
         [AsParameters] ClusterCall call, string kind, string? after, int? limit)
@@ -48,7 +62,8 @@ internal static class EntityRoutes
         JobRoutes.RequireName(kind, id);
         EntityStatus entity = await (await FindAsync(call, kind)).GetAsync(id, call.Aborted());
         JobClient jobs = (await call.SubjectAsync()).Jobs();
-        JobStatus? job = entity.Partition is { } number ? await jobs.GetStatusAsync(kind, number, call.Aborted()) : null;
+        JobStatus? job =
+            entity.PartitionId is { } number ? await jobs.GetStatusAsync(kind, number, call.Aborted()) : null;
         return new EntityDetail(
             KeyValues.OfJob(entity.State), job is null ? null : JobInfo.Of(job, inbox: null, await call.LookAsync()));
     }

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
@@ -10,22 +9,7 @@ internal sealed record EntityKindInfo(
     [Description("Commands that are not handled yet.")] long Commands,
     long DeadLetters,
     [Description("Up to 150 entities that have dead letters, errors or waiting commands.")]
-    ImmutableArray<EntityExample> Examples)
-{
-    public static async Task<ImmutableArray<EntityKindInfo>> ListAsync(JobClient jobs, CancellationToken stop)
-    {
-        List<EntityKindInfo> kinds = [];
-        foreach ((string kind, int partitions) in await jobs.ListEntityKindsAsync(stop))
-        {
-            (InboxStatus total, ImmutableArray<LateEntity> late) =
-                await new EntityStoreClient(jobs.Inboxes, kind).GetBacklogAsync(stop);
-            IEnumerable<EntityExample> examples = late.Select(one => new EntityExample(one.Id, one.Since, one.Error));
-            kinds.Add(new EntityKindInfo(kind, partitions, total.Commands, total.DeadLetters, [.. examples]));
-        }
-
-        return [.. kinds];
-    }
-}
+    ImmutableArray<EntityExample> Examples);
 
 /// <summary>An entity with a message that it has not handled.</summary>
 internal sealed record EntityExample(

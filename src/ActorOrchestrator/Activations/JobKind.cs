@@ -33,9 +33,6 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
     /// <summary>What is wrong with those options.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
 
-    /// <summary>Asked before its jobs are declared. Returns why this process must not run on what is stored.</summary>
-    public Func<OrchestratorSetting, Task<string?>>? FindConflict { get; init; }
-
     public bool IsActor => Actor is not null || Props is not null;
 
     /// <summary>Whether this process only puts the jobs and sends them messages.</summary>

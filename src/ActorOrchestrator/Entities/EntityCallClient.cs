@@ -31,7 +31,8 @@ internal sealed class EntityCallClient(
     {
         string entity = $"{kind.Name}/{command.Entity}";
         IReadOnlyList<string> callers = RunningTurn.Callers;
-        OutgoingMessage call = setting.Encoder.Command(command, id, setting.Time.GetUtcNow(), Activity.Current, callers);
+        OutgoingMessage call =
+            setting.Encoder.Command(command, id, setting.Time.GetUtcNow(), Activity.Current, callers);
         Func<Task>? onWaiting = null;
         if (callers.Count > 0)
         {
@@ -44,8 +45,8 @@ internal sealed class EntityCallClient(
             .Guarded(mayWrite: true, () => sender.Replies.CallAsync(call, kind.Options, timeout, onWaiting, cancel))
             .ConfigureAwait(false) ?? throw new JobException(
                 "AO-JOB-0322",
-                $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It will still "
-                + "be handled, and a call with the same id gets its reply. Run `ao entity show` to see what it waits for.",
+                $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It will "
+                + "still be handled, and a call with the same id gets its reply. Run `ao entity show` for the cause.",
                 isOutcomeUnknown: true);
         StoredReply.RequireSuccess(reply, entity);
         return reply;

@@ -57,7 +57,8 @@ internal class EntityClient<TState>(
     {
         JobAddress.RequireName(entityId, "id of an entity");
         Task<KeyValue?> reading = Own.Calls.Setting.Reads.GetAsync(Store.Keys.Record(entityId));
-        KeyValue? stored = await JobClient.Guarded(mayWrite: false, () => reading.WaitAsync(cancel)).ConfigureAwait(false);
+        KeyValue? stored =
+            await JobClient.Guarded(mayWrite: false, () => reading.WaitAsync(cancel)).ConfigureAwait(false);
         ByteString? state = EntityRecord.Of(stored).State;
         return state is null ? default : StoredValues.Read(Own.Codec, state, "state");
     }

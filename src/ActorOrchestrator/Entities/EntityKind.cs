@@ -7,6 +7,11 @@ namespace ActorOrchestrator.Entities;
 /// <summary>Turns a kind of entities into a kind of declared jobs, which are its partitions.</summary>
 internal static class EntityKind
 {
+    /// <returns>Why this process must not declare the partitions; null if it may, or if they are other jobs.</returns>
+    public static Task<string?> FindConflictAsync(OrchestratorSetting setting, JobKind kind) => kind.Entities is null
+        ? Task.FromResult<string?>(null)
+        : PartitionReader.FindConflictAsync(setting, kind.Name, kind.Options.Declared.Count);
+
     /// <param name="activate">Null if the process only calls the entities.</param>
     public static OrchestratorOptions AddTo<TState>(
         OrchestratorOptions orchestrator, string kind, Action<EntityOptions<TState>>? configure,
@@ -25,11 +30,7 @@ internal static class EntityKind
         };
         if (activate is not null && added.Faults.IsEmpty)
         {
-            added = added with
-            {
-                Method = job => RunAsync((JobInstance)job),
-                FindConflict = setting => PartitionReader.FindConflictAsync(setting, kind, options.Partitions),
-            };
+            added = added with { Method = job => RunAsync((JobInstance)job) };
             for (int number = 0; number < options.Partitions; number++)
             {
                 options.Jobs.Declare(number.ToString(CultureInfo.InvariantCulture), new PartitionValue(number));

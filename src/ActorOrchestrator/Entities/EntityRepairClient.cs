@@ -47,7 +47,10 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     }
 
     /// <summary>Ends the backoff of failing commands, and for one entity also that of its reminders.</summary>
-    public Task<int> RetryNowAsync(string? entity, CancellationToken cancel) => JobClient.Guarded(mayWrite: true, async () =>
+    public Task<int> RetryNowAsync(string? entity, CancellationToken cancel) =>
+        JobClient.Guarded(mayWrite: true, () => EndBackoffAsync(entity, cancel));
+
+    private async Task<int> EndBackoffAsync(string? entity, CancellationToken cancel)
     {
         int retried = entity is null ? 0 : await RetryRemindersAsync(entity, cancel).ConfigureAwait(false);
         KeyRange commands = entity is null
@@ -62,17 +65,19 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
 
         foreach (string[] some in failing.Chunk(OrdersAtOnce))
         {
-            await Task.WhenAll(some.Select(id => OrderAsync(id, EntityOrders.RetryNow, "", cancel))).ConfigureAwait(false);
+            await Task.WhenAll(some.Select(id => OrderAsync(id, EntityOrders.RetryNow, "", cancel)))
+                .ConfigureAwait(false);
         }
 
         return retried + failing.Count;
-    });
+    }
 
     // If the partition moves one too, the entity's key makes it skip the second copy.
     private async Task<int> RetryRemindersAsync(string entity, CancellationToken cancel)
     {
         (EntityRecord record, int? partition) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
-        RangeResponse[] read = await store.ReadAsync(store.ReminderReads(record, partition), cancel).ConfigureAwait(false);
+        RangeResponse[] read =
+            await store.ReadAsync(store.ReminderReads(record, partition), cancel).ConfigureAwait(false);
         int retried = 0;
         foreach (KeyValue stored in read.SelectMany(range => range.Kvs))
         {
@@ -108,8 +113,8 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         }
 
         (EntityRecord record, _) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
-        ReminderPointer? reminder =
-            record.Reminders.Values.FirstOrDefault(one => key.Equals(InboxKeys.StampOf(one.Entry), StringComparison.Ordinal));
+        ReminderPointer? reminder = record.Reminders.Values
+            .FirstOrDefault(one => key.Equals(InboxKeys.StampOf(one.Entry), StringComparison.Ordinal));
         return reminder is not null
             && await OrderAsync(entity, EntityOrders.CancelReminder, reminder.Id, cancel).ConfigureAwait(false);
     }

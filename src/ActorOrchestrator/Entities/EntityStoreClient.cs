@@ -29,7 +29,8 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
         SortedDictionary<string, int> kinds = new(StringComparer.Ordinal);
         foreach (KeyValue layout in read[0].Kvs)
         {
-            kinds.TryAdd(layout.Key.ToStringUtf8()[prefix.Length..].Split('/')[0], EntityKeys.PartitionsOf(layout.Value));
+            kinds.TryAdd(
+                layout.Key.ToStringUtf8()[prefix.Length..].Split('/')[0], EntityKeys.PartitionsOf(layout.Value));
         }
 
         return kinds;
@@ -52,7 +53,8 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     public async Task<(ImmutableArray<string> Ids, long Remaining)> ListPageAsync(
         int limit, string? after, CancellationToken cancel)
     {
-        RangeResponse page = await ReadPageAsync(Keys.Records, limit, IdText.Escape(after ?? ""), keysOnly: true, cancel)
+        RangeResponse page =
+            await ReadPageAsync(Keys.Records, limit, IdText.Escape(after ?? ""), keysOnly: true, cancel)
             .ConfigureAwait(false);
         IEnumerable<string> names = page.Kvs.Select(record => record.Key.ToStringUtf8()[Keys.Records.Length..]);
         return ([.. names.Select(name => IdText.Unescape(name) ?? name)], page.Count);
@@ -61,14 +63,16 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     public async Task<ImmutableArray<InboxEntry>> ListDeadLettersAsync(
         int limit, string? after, CancellationToken cancel)
     {
-        RangeResponse page = await ReadPageAsync(Keys.Entry(InboxKeys.DeadLetters), limit, after, keysOnly: false, cancel)
+        RangeResponse page =
+            await ReadPageAsync(Keys.Entry(InboxKeys.DeadLetters), limit, after, keysOnly: false, cancel)
             .ConfigureAwait(false);
         return [.. page.Kvs.Select(dead => EntryOf(dead).ToEntry(InboxEntryState.DeadLetter))];
     }
 
     /// <summary>Counts the commands and dead letters of the whole kind. Reminders can be too many for that.</summary>
     /// <returns>Also some of the entities that have them, the worst first.</returns>
-    public async Task<(InboxStatus Total, ImmutableArray<LateEntity> Examples)> GetBacklogAsync(CancellationToken cancel)
+    public async Task<(InboxStatus Total, ImmutableArray<LateEntity> Examples)> GetBacklogAsync(
+        CancellationToken cancel)
     {
         RangeResponse[] read = await ReadAsync(
             [First(InboxKeys.DeadLetters), First(InboxKeys.Commands), Op.Get(KeyRange.Prefix(Keys.Reports))], cancel)
@@ -105,7 +109,8 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
             Reminders = reminders.Length,
             OldestCommandAt = commands.Min(command => (DateTimeOffset?)command.ReadyAt),
             NextReminderAt = reminders.FirstOrDefault()?.NotBefore,
-            LastError = commands.Concat(reminders).Select(entry => entry.Header?.Error).OfType<string>().FirstOrDefault(),
+            LastError =
+                commands.Concat(reminders).Select(entry => entry.Header?.Error).OfType<string>().FirstOrDefault(),
             Entries =
             [
                 .. commands.Select(WithStart), .. reminders.Select(entry => entry.ToEntry(InboxEntryState.Reminder)),

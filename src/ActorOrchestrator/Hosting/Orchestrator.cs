@@ -6,6 +6,7 @@ using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting.Root;
 using ActorOrchestrator.Jobs;
@@ -216,7 +217,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     private void StartJobs(ActorSystem system)
     {
         JobRefs refs = Sender.Refs = new JobRefs(
-            system, Setting, (to, message, onOutcome, onReply) => Sender.Send(to, message, onOutcome, onReply, default));
+            system,
+            Setting, (to, message, onOutcome, onReply) => Sender.Send(to, message, onOutcome, onReply, default));
         foreach (JobKind leader in Setting.Options.LeaderActors)
         {
             var address = JobAddress.OfLeaderActor(leader.Name);
@@ -229,7 +231,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
             Register(singleton, refs.Of(JobAddress.Of(singleton.Name, singleton.Name)));
         }
 
-        _ = DeclaredJobs.PutAsync(Setting, _systemEnded);
+        _ = DeclaredJobs.PutAsync(Setting, EntityKind.FindConflictAsync, _systemEnded);
 
         void Register(JobKind kind, IActorRef proxy)
         {

@@ -13,7 +13,10 @@ internal static class DeclaredJobs
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(2);
 
-    public static async Task PutAsync(OrchestratorSetting setting, CancellationToken ended)
+    /// <param name="findConflict">Returns why this process must not run a kind on what is stored.</param>
+    public static async Task PutAsync(
+        OrchestratorSetting setting, Func<OrchestratorSetting, JobKind, Task<string?>> findConflict,
+        CancellationToken ended)
     {
         var client = new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations);
         IEnumerable<(JobKind Kind, string Id, object Value)> declared =
@@ -46,7 +49,7 @@ internal static class DeclaredJobs
             {
                 try
                 {
-                    if (kind.FindConflict is { } find && await find(setting).ConfigureAwait(false) is { } conflict)
+                    if (await findConflict(setting, kind).ConfigureAwait(false) is { } conflict)
                     {
                         Refuse(kind, conflict);
                         return;

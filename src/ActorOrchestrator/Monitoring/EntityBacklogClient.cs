@@ -31,7 +31,8 @@ internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, Time
             {
                 EntityKinds = _kinds.Count,
                 Alerts = jobs.Alerts.AddRange(backlog.AlertsAt(time.GetUtcNow(), limits)),
-                Inboxes = isOfJobs ? jobs.Inboxes : jobs.Inboxes.RemoveAll(tally => IsOwn(tally.Kind)).Add(backlog.Tally),
+                Inboxes =
+                    isOfJobs ? jobs.Inboxes : jobs.Inboxes.RemoveAll(tally => IsOwn(tally.Kind)).Add(backlog.Tally),
             };
 
             bool IsOwn(string name) => name.Equals(kind, StringComparison.Ordinal);

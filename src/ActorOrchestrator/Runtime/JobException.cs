@@ -4,6 +4,7 @@ namespace ActorOrchestrator;
 public sealed class JobException : Exception
 {
     internal const string NotFoundCode = "AO-JOB-0301";
+    internal const string NoReplyCode = "AO-JOB-0322";
 
     internal JobException(string code, string reason, bool isOutcomeUnknown = false, Exception? cause = null)
         : base($"{code}  {reason}", cause) => (Code, IsOutcomeUnknown) = (code, isOutcomeUnknown);

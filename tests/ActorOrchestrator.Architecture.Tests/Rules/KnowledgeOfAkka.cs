@@ -55,7 +55,7 @@ internal static partial class KnowledgeOfAkka
         @"/Hosting/(?!Root/)|^src/ActorOrchestrator/(Configuration|Activations/Actors)/"
             + @"|/(TicklessScheduler|ReactorDispatcher|JobRefs|JobsOfKind)\.cs$"
             + @"|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
-            + @"|/Activations/(JobKind|JobOptions)\.cs$|/IJobs\.cs$"
+            + @"|/Activations/(JobKind|JobOptions)\.cs$|/I(Entities|Jobs)\.cs$"
             + @"|\.Cluster/\w+/(Etcd(Lease|Arbiter|Discovery|Formation)|OwnerSerializer)\.cs$",
         RegexOptions.ExplicitCapture,
         1000)]

@@ -18,5 +18,5 @@ public sealed class AccountsViewTests
     }
 
     private static AccountsView ViewOf(long cents, long payments, long inTransit) =>
-        new([.. Enumerable.Repeat(new DemoAccountActor.Balance(cents, payments), DemoAccountActor.Count)], inTransit);
+        new([.. Enumerable.Repeat(new DemoBalance(cents, payments), DemoAccountActor.Count)], inTransit);
 }

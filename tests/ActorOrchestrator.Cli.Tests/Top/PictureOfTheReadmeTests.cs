@@ -49,7 +49,7 @@ public sealed class PictureOfTheReadmeTests
             [new MemberView("n1"), new MemberView("n2"), new MemberView("n3"), new MemberView("n4") { Exit = 137 }],
             [.. Enumerable.Range(1, CounterJobs.Count).Select(Job)])
         {
-            Accounts = new([.. Enumerable.Repeat(new DemoAccountActor.Balance(1_000, 17), 12)], CentsInTransit: 0),
+            Accounts = new([.. Enumerable.Repeat(new DemoBalance(1_000, 17), 12)], CentsInTransit: 0),
         },
         Merge = new MergeView
         {

@@ -37,8 +37,10 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(33, reads.Length);
-        foreach ((string path, JsonNode get) in reads)
+        Assert.Equal(36, reads.Length);
+
+        // This cluster has no entities. EntityTests reads them through the page, whose types come from the document.
+        foreach ((string path, JsonNode get) in reads.Where(read => !read.Path.Contains("/entities/")))
         {
             string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{feed}", "audit")
                 .Replace("{code}", "AO-API-9501");

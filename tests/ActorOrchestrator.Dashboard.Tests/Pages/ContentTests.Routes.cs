@@ -48,7 +48,7 @@ public sealed partial class ContentTests
                 : [string.Join(' ', answer.Split("/api/v1/")[1].Split('\n').Take(2))]);
         }
 
-        // There is no operation to cancel, no entity and no schedule, an empty body is no file, and tasks use the source.
+        // There is no operation, entity or schedule, an empty body is no file, and tasks use the source.
         Assert.Equal(
             [
                 "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400", "entities/ids?kind=tenants 404",

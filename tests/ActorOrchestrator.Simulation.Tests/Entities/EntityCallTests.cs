@@ -129,7 +129,8 @@ public sealed class EntityCallTests
     public async Task Calls_that_began_independently_and_wait_in_a_cycle_fail_without_an_effect(int count, bool hasIds)
     {
         await using EntityCluster test = await EntityCluster.StartAsync(members: 2);
-        test.OnAwait = (entity, next) => test.Client.CallAsync(next, new Append("in"), hasIds ? entity.CommandId : null);
+        test.OnAwait =
+            (entity, next) => test.Client.CallAsync(next, new Append("in"), hasIds ? entity.CommandId : null);
         DateTimeOffset began = test.Now;
 
         Task<int>[] calls = test.CallTogether(

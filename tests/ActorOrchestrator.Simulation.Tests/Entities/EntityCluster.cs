@@ -20,7 +20,8 @@ internal sealed class EntityCluster : IAsyncDisposable
         Cluster.Members.First(member => member.IsRunning).Process.Entities<List<string>>();
 
     /// <summary>As <c>ao</c> has it.</summary>
-    public JobClient Jobs => field ??= new(Cluster.Etcd.CreateClient("tool"), KeyPrefix.Of(Mailroom.Root.Split("__ao__")[0]));
+    public JobClient Jobs =>
+        field ??= new(Cluster.Etcd.CreateClient("tool"), KeyPrefix.Of(Mailroom.Root.Split("__ao__")[0]));
 
     public DateTimeOffset Now => Cluster.Time.GetUtcNow();
 

@@ -41,7 +41,8 @@ public sealed class EntityLimitTests
             for (int i = 0; refusal is null; i++)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(100), job.Time);
-                var changes = new JobChanges { ContinueOnRefusal = true }.Enqueue(EntityCluster.Kind, $"{i}", new Append(""));
+                var changes =
+                    new JobChanges { ContinueOnRefusal = true }.Enqueue(EntityCluster.Kind, $"{i}", new Append(""));
                 refusal = await Record.ExceptionAsync(() => job.CommitAsync(changes)) as JobException;
             }
         }

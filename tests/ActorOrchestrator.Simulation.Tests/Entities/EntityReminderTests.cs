@@ -38,7 +38,8 @@ public sealed class EntityReminderTests
 
         object?[] responses = [.. test.Cluster.Etcd.History.Calls.Skip(before).Select(call => call.Response)];
         IEnumerable<ResponseOp> parts = responses.OfType<TxnResponse>().SelectMany(txn => txn.Responses);
-        IEnumerable<RangeResponse> reads = responses.Concat(parts.Select(part => part.ResponseRange)).OfType<RangeResponse>();
+        IEnumerable<RangeResponse> reads =
+            responses.Concat(parts.Select(part => part.ResponseRange)).OfType<RangeResponse>();
         Assert.InRange(reads.Sum(read => read.Count), 1, 100);
     }
 

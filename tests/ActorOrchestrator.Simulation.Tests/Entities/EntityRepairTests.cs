@@ -39,7 +39,8 @@ public sealed class EntityRepairTests
         test.Enqueue("a", new Append("poison"));
         string key = test.InboxOf("a").Entries[0].Key;
 
-        Assert.True(Assert.Throws<JobException>(() => test.Repair(to => to.DiscardAsync("a", key, default))).IsOutcomeUnknown);
+        Assert.True(
+            Assert.Throws<JobException>(() => test.Repair(to => to.DiscardAsync("a", key, default))).IsOutcomeUnknown);
         test.Cluster.Time.Run(() => test.Jobs.ResumeAsync(EntityCluster.Kind, "0"));
         await test.WaitAsync(1);
 
@@ -111,7 +112,8 @@ public sealed class EntityRepairTests
     [Fact]
     public async Task Dead_letters_are_listed_in_pages_changed_for_one_entity_and_keep_their_ids()
     {
-        await using EntityCluster test = await EntityCluster.StartAsync(o => o.DuplicateWindow = TimeSpan.FromSeconds(10));
+        await using EntityCluster test =
+            await EntityCluster.StartAsync(o => o.DuplicateWindow = TimeSpan.FromSeconds(10));
         test.OnAppend = (_, _) => throw new PermanentFailureException("no");
         Assert.All("abca", (id, i) => test.Enqueue($"{id}", new Append($"{i}"), id: $"{i}"));
         await test.WaitAsync(150);

@@ -167,7 +167,8 @@ public sealed class PartitionTests
     {
         int number = EntityHash.PartitionOf($"{id}", partitions);
         Assert.InRange(
-            EntityHash.Of($"{id}"), EntityHash.StartOf(number, partitions), EntityHash.StartOf(number + 1, partitions) - 1);
+            EntityHash.Of($"{id}"),
+            EntityHash.StartOf(number, partitions), EntityHash.StartOf(number + 1, partitions) - 1);
     });
 
     [Fact]

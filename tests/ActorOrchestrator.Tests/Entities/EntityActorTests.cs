@@ -85,7 +85,8 @@ public sealed class EntityActorTests
             o.SessionTtl = new OrchestratorOptions().SessionTtl;
             Configure(o.AddEntities<Account, Balance>("others"));
         });
-        await service["b"].Services.GetRequiredKeyedService<IEntities<Balance>>("others").CallAsync("a", new Deposit(1));
+        await service["b"].Services.GetRequiredKeyedService<IEntities<Balance>>("others")
+            .CallAsync("a", new Deposit(1));
 
         Assert.InRange(await CountAsync(), 0, 99_999);
         await RealTime.UntilAsync(async () => await CountAsync() == 100_000);

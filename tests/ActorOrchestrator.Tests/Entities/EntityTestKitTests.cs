@@ -16,7 +16,8 @@ namespace ActorOrchestrator.Tests.Entities;
 /// Goal: entities work with references, children, traces and metrics, and can be tested with Akka's TestKit.
 /// Method: one host in the actor system of the test.
 /// </summary>
-public sealed class EntityTestKitTests() : TestKit("akka.test.single-expect-default = 60s, akka.loglevel = ERROR"), IAsyncLifetime
+public sealed class EntityTestKitTests()
+    : TestKit("akka.test.single-expect-default = 60s, akka.loglevel = ERROR"), IAsyncLifetime
 {
     private readonly Journal _journal = new();
     private readonly string _kind = $"counters-{Guid.NewGuid():N}";
@@ -60,7 +61,8 @@ public sealed class EntityTestKitTests() : TestKit("akka.test.single-expect-defa
         Assert.Same(Akka.Done.Instance, await counter.Ask(new Tick()));
         JobException thrown = await Assert.ThrowsAsync<JobException>(() => counter.Ask(-1));
         JobException refused = await Assert.ThrowsAsync<JobException>(() => counter.Ask(PoisonPill.Instance));
-        Assert.Equal((typeof(ArgumentOutOfRangeException).FullName, "AO-JOB-0320"), (thrown.ExceptionType, refused.Code));
+        Assert.Equal(
+            (typeof(ArgumentOutOfRangeException).FullName, "AO-JOB-0320"), (thrown.ExceptionType, refused.Code));
     }
 
     [Theory]

@@ -89,7 +89,7 @@ internal sealed class NodeVerb : Verb
         if (setting.HasCounters)
         {
             await DemoAccountActor.StartPaymentsAsync(
-                node.Services.GetRequiredService<IEntities<DemoAccountActor.Balance>>(), stop);
+                node.Services.GetRequiredService<IEntities<DemoBalance>>(), stop);
         }
 
         call.Print(Report.One(

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Contracts;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
@@ -57,7 +58,7 @@ internal sealed class EntityList : JobVerb
 
     private static async Task<int> ListKindsAsync(Call call, JobClient jobs, CancellationToken stop)
     {
-        ImmutableArray<EntityKindInfo> kinds = await EntityKindInfo.ListAsync(jobs, stop);
+        ImmutableArray<EntityKindInfo> kinds = await EntityRoutes.ReadKindsAsync(jobs, stop);
         List<Row> rows = [];
         foreach (EntityKindInfo kind in kinds)
         {

@@ -19,15 +19,16 @@ internal sealed class EntityShow() : OneJobVerb(
         if (!entity.Exists)
         {
             throw new CliException(
-                Unknown, Line($"{kind}/{id} has no state and no messages."), $"Run `ao entity list {kind}` for the ids.");
+                Unknown,
+                Line($"{kind}/{id} has no state and no messages."), $"Run `ao entity list {kind}` for the ids.");
         }
 
-        JobStatus? partition = entity.Partition is { } number ? await jobs.GetStatusAsync(kind, number, stop) : null;
+        JobStatus? partition = entity.PartitionId is { } number ? await jobs.GetStatusAsync(kind, number, stop) : null;
         InboxStatus inbox = entity.Inbox;
         string? error = inbox.LastError ?? inbox.Entries.LastOrDefault()?.LastError;
         var report = Report.One(
         [
-            ("kind", kind), ("id", id), ("state", entity.State), ("partition", entity.Partition),
+            ("kind", kind), ("id", id), ("state", entity.State), ("partition", entity.PartitionId),
             ("partitionState", partition is null ? "missing" : Values.Word(partition.State)),
             ("member", partition?.Member), .. InboxShow.FactsOf(inbox), ("lastError", error),
         ]);

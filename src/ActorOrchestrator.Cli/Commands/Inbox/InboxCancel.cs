@@ -11,7 +11,8 @@ internal sealed class InboxCancel : OneJobVerb
     private readonly Argument<string?> _name = Optional<string?>("NAME", "The name of the reminder.");
 
     public InboxCancel()
-        : base("cancel", "Cancels a reminder of a job or an entity.", "ao inbox cancel counters/c01 fee --root /demo/") =>
+        : base("cancel", "Cancels a reminder of a job or an entity.",
+            "ao inbox cancel counters/c01 fee --root /demo/") =>
         Add(_name);
 
     /// <inheritdoc/>

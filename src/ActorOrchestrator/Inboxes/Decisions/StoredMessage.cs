@@ -116,7 +116,7 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>Null unless it is a call. Has the entities whose handlers wait for the reply.</summary>
     public IReadOnlyList<string>? Callers { get; init; }
 
-    /// <inheritdoc cref="Envelope.WantsReplyType"/>
+    /// <summary>Whether the reply must name its type, because the caller does not know it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WantsReplyType { get; init; }
 

@@ -45,7 +45,8 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
 
     private Alert? OfFailure(DateTimeOffset now)
     {
-        if (Late.FirstOrDefault(one => one.Error is not null && now - one.Since >= InboxAlerts.LongFailure) is not { } worst)
+        LateEntity? worst = Late.FirstOrDefault(one => one.Error is not null);
+        if (worst is null || now - worst.Since < InboxAlerts.LongFailure)
         {
             return null;
         }

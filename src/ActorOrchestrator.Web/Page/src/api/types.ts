@@ -337,6 +337,30 @@ export interface InboxInfo {
   entries: InboxEntryInfo[]
 }
 
+export interface EntityExample {
+  id: string
+  since: string
+  lastError: string | null
+}
+
+export interface EntityKindInfo {
+  kind: string
+  partitions: number
+  commands: number
+  deadLetters: number
+  examples: EntityExample[]
+}
+
+export interface EntityPage {
+  ids: string[]
+  remaining: number
+}
+
+export interface EntityDetail {
+  state: JobText | null
+  partition: JobInfo | null
+}
+
 export type SchedulePhase = 'scheduled' | 'running' | 'waiting' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'failed'
 
 export type ScheduleRunOutcome = 'succeeded' | 'failed' | 'skipped'
@@ -623,22 +647,4 @@ export interface StoreInfo {
   members: StoreMember[]
   endpoints: StoreEndpoint[]
   fullAt: string | null
-}
-
-export interface EntityKindInfo {
-  kind: string
-  partitions: number
-  commands: number
-  deadLetters: number
-  examples: { id: string; since: string; lastError: string | null }[]
-}
-
-export interface EntityPage {
-  ids: string[]
-  remaining: number
-}
-
-export interface EntityDetail {
-  state: JobText | null
-  partition: JobInfo | null
 }

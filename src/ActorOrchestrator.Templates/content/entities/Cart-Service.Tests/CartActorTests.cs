@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc.Testing;
 
 namespace Cart_Service.Tests;
 
-public sealed class CartTests() : TestKit("akka.test.single-expect-default = 30s")
+public sealed class CartActorTests() : TestKit("akka.test.single-expect-default = 30s")
 {
     [Fact]
     public async Task A_cart_keeps_its_items_until_it_was_unused_for_30_days()
