@@ -16,6 +16,9 @@ internal interface IActivationOwner
     /// <summary>How long this activation's requests have waited behind those of others, in total.</summary>
     TimeSpan QueueTime => TimeSpan.Zero;
 
+    /// <summary>Null unless the previous process has crashed.</summary>
+    ICrashSuspect? Suspect => null;
+
     /// <summary>The state from which an instance starts. It includes all saves of earlier instances.</summary>
     (ByteString Value, ByteString? Checkpoint) Load();
 

@@ -43,6 +43,7 @@ internal sealed class JobInstance : IUntypedJob
         Address = address;
         Id = address.Id;
         Token = owner.Token;
+        Suspect = owner.Suspect;
         (_value, Checkpoint) = owner.Load();
         _seen = _value;
         _stopping = setting.NewSignal();
@@ -74,6 +75,9 @@ internal sealed class JobInstance : IUntypedJob
     public long Token { get; }
 
     public ByteString? Checkpoint { get; }
+
+    /// <inheritdoc cref="IActivationOwner.Suspect"/>
+    public ICrashSuspect? Suspect { get; }
 
     public ByteString Value { get => _value; set => _value = value; }
 

@@ -1,4 +1,3 @@
-using ActorOrchestrator.Context;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
 using Akka.Actor;

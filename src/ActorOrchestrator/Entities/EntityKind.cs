@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Entities;

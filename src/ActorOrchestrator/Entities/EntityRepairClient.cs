@@ -60,7 +60,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         await foreach (RangePage page in inboxes.Etcd.Kv.RangePagesAsync(commands, null, cancel).ConfigureAwait(false))
         {
             failing.AddRange(page.Kvs.Select(entry => store.EntryOf(entry).Header)
-                .Where(header => header is { RetryAt: not null, Reminder: null }).Select(header => header!.Entity!));
+                .Where(header => header?.RetryAt > inboxes.Time.GetUtcNow()).Select(header => header!.Entity!));
         }
 
         foreach (string[] some in failing.Chunk(OrdersAtOnce))

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Entities;
 
 /// <summary>Activates and passivates the entities of a partition, and runs their turns.</summary>
 /// <remarks>An entity is passivated only when all its turns are committed, so its next activation reads them.</remarks>
-internal sealed class EntityTable(PartitionContext context, PartitionReporter reporter)
+internal sealed class EntityTable(PartitionContext context, PartitionReporter reporter, CrashSearch crashes)
 {
     // So a flooded entity is at most two commits ahead of the others.
     private const int MaxUncommittedTurns = 100;
@@ -70,11 +70,7 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
     {
         while (NextRetry <= context.Now)
         {
-            // An order may have ended the wait already.
-            if (_retries.Dequeue() is { Commands.Count: > 0 } waiting)
-            {
-                Advance(waiting);
-            }
+            Resume(_retries.Dequeue());
         }
 
         while (_idle.First is { } oldest
@@ -86,6 +82,15 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
         while (_active < context.MaxActive && _awaitingRoom.First is { } next)
         {
             Load(next.Value);
+        }
+    }
+
+    /// <summary>Ends the wait of an entity, unless an order has removed its commands meanwhile.</summary>
+    public void Resume(Entity entity)
+    {
+        if (entity.Commands.Count > 0)
+        {
+            Advance(entity);
         }
     }
 
@@ -262,6 +267,19 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
             return;
         }
 
+        if (crashes.IsCause(turn.Entry))
+        {
+            BeginPassivation(entity);
+            Finish(entity, _planner.Quarantine(turn));
+        }
+        else if (crashes.TryBegin(entity))
+        {
+            RunHandler(entity, turn);
+        }
+    }
+
+    private void RunHandler(Entity entity, Turn turn)
+    {
         if (entity.Instance is null)
         {
             LossSignal stopped = context.Setting.NewSignal();

@@ -13,12 +13,13 @@ internal sealed class Partition(PartitionContext context)
 
     private readonly PartitionReporter _reporter = new(context);
     private readonly DueReminders _reminders = new(context);
+    private readonly CrashSearch _crashes = new(context);
     private TimeSpan? _wakeAt;
     private TimeSpan? _stopAt;
     private bool _isOpen;
     private bool _isCommitting;
 
-    private EntityTable Table => field ??= new(context, _reporter);
+    private EntityTable Table => field ??= new(context, _reporter, _crashes);
 
     private JobInstance Job => context.Job;
 
@@ -28,7 +29,11 @@ internal sealed class Partition(PartitionContext context)
     {
         using ITimer timer = Job.Time.CreateTimer(
             _ => context.Post(() => _wakeAt = null), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        var reader = new PartitionReader(context, Table.Add);
+        var reader = new PartitionReader(context, commands =>
+        {
+            _crashes.OnRead(commands);
+            commands.ForEach(Table.Add);
+        });
         context.AfterActions = () => Advance(timer);
 
         // The other half of the time is for the last commits.
@@ -87,6 +92,7 @@ internal sealed class Partition(PartitionContext context)
     /// <returns>The time until more is due.</returns>
     private TimeSpan RunDueWork()
     {
+        _crashes.Advance(Table);
         Table.Advance();
         _reporter.ReportIfDue(Table.All);
 
@@ -99,7 +105,8 @@ internal sealed class Partition(PartitionContext context)
         }
 
         DateTimeOffset now = context.Now;
-        TimeSpan?[] waits = [MaxWait, nextRead - now, Table.NextRetry - now, Table.NextPassivation - now];
+        TimeSpan?[] waits =
+            [MaxWait, nextRead - now, Table.NextRetry - now, Table.NextPassivation - now, _crashes.NextPoll];
         return waits.Min()!.Value;
     }
 

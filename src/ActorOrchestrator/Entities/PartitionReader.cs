@@ -9,7 +9,7 @@ using ActorOrchestrator.Keys;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Reads what a partition needs at its start, and then follows its commands.</summary>
-internal sealed class PartitionReader(PartitionContext context, Action<StoredMessage> onCommand)
+internal sealed class PartitionReader(PartitionContext context, Action<List<StoredMessage>> onCommands)
 {
     // Only the partition removes its commands, so it has passed on exactly those that were created up to here.
     private long _revision;
@@ -106,6 +106,6 @@ internal sealed class PartitionReader(PartitionContext context, Action<StoredMes
     {
         List<KeyValue> added = [.. entries.Where(entry => entry.CreateRevision > _revision)];
         _revision = Math.Max(_revision, revision);
-        context.Post(() => added.ForEach(entry => onCommand(StoredMessage.Of(Inbox, entry))));
+        context.Post(() => onCommands(added.ConvertAll(entry => StoredMessage.Of(Inbox, entry))));
     }
 }

@@ -20,6 +20,9 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <summary>The id of the receiver, if that is an entity.</summary>
     public string? Entity { get; init; }
 
+    /// <summary>The hash of <see cref="Entity"/>, which several keys contain.</summary>
+    public long? Hash { get; init; }
+
     /// <inheritdoc cref="Envelope.IsExempt"/>
     public bool IsExempt { get; init; }
 

@@ -84,6 +84,23 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         return changes;
     }
 
+    /// <summary>Holds a command that crashes processes, and so its entity, until an operator retries or discards it.
+    /// The entity's state may be the cause, which its next command would meet too.</summary>
+    public TurnChanges Quarantine(Turn turn)
+    {
+        MessageHeader header = turn.Entry.Header!;
+        StoredMessage held = turn.Entry.With(header with
+        {
+            Attempts = header.Attempts + 1,
+            Error = "It is quarantined, because two processes in a row have crashed while its handler ran alone. "
+                + "Retry or discard it with ao inbox.",
+            RetryAt = DateTimeOffset.MaxValue,
+        });
+        var changes = new TurnChanges(turn) { Failed = held, KeepsPlace = true };
+        changes.Writes[keys.Entry(held.Name)] = held.Value;
+        return changes;
+    }
+
     public TurnChanges Fail(Turn turn, Exception fault, DateTimeOffset now)
     {
         var changes = new TurnChanges(turn);

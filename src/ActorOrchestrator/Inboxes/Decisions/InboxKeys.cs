@@ -50,7 +50,7 @@ internal sealed class InboxKeys(string root)
 
     /// <summary>An entity's hash takes the place of the segment, so each partition is a range of keys.</summary>
     public static string CommandName(OutgoingMessage command, long segment) =>
-        CommandName(command.Entity is { } entity ? EntityHash.Of(entity) : segment, command.Stamp);
+        CommandName(command.Hash ?? segment, command.Stamp);
 
     public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
         $"{Reminders}{Hex(dueAt.UtcTicks)}/{stamp}";
@@ -149,9 +149,8 @@ internal sealed class InboxKeys(string root)
     public string EntityRecord(string kind, string id) => $"{Entities}state/{kind}/{IdText.Escape(id)}";
 
     /// <returns>The key that must not exist when the message is stored; null if there is none.</returns>
-    public string? FullMarker(OutgoingMessage message) => message is { Entity: { } entity, IsExempt: false }
-        ? FullMarker(message.To.Kind, EntityHash.Of(entity))
-        : null;
+    public string? FullMarker(OutgoingMessage message) =>
+        message is { Hash: { } hash, IsExempt: false } ? FullMarker(message.To.Kind, hash) : null;
 
     /// <summary>Exists while the inbox of one entity is full. Its partition writes it, so senders need not count.
     /// </summary>

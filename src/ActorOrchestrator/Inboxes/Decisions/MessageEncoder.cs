@@ -71,10 +71,13 @@ internal sealed class MessageEncoder(int sender)
         {
             // The reminder of an entity is a command once it is due.
             Entity = header.Entity,
+            Hash = HashOf(header),
             Reminder = header.IsDetached || path.IsEntities ? null : header.Reminder,
             DueAt = header.DueAt ?? default,
         };
     }
+
+    private static long? HashOf(MessageHeader header) => header.Entity is { } id ? EntityHash.Of(id) : null;
 
     private OutgoingMessage Encode(Envelope message, MessageHeader header)
     {
@@ -93,6 +96,7 @@ internal sealed class MessageEncoder(int sender)
         {
             Id = header.Id,
             Entity = header.Entity,
+            Hash = HashOf(header),
             IsExempt = message.IsExempt,
             IsCall = header.Callers is not null,
             Reminder = header.Reminder,

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Jobs.Ownership;
 /// <param name="fitness">Of this process, for the job's kind.</param>
 /// <param name="onChanged">Called when a timer has changed the report or the claim.</param>
 internal sealed class ClaimHealth(
-    JobHost host, Activation activation, JobReporter reporter, KindFitness fitness, Action onChanged)
+    JobHost host, Activation activation, JobReporter reporter, KindFitness fitness, Action onChanged) : ICrashSuspect
 {
     // With the default backoff, the job has then failed for three seconds.
     private const int FailuresBeforeMove = 3;
@@ -38,6 +38,12 @@ internal sealed class ClaimHealth(
     /// <summary>Whether the job is to be quarantined.</summary>
     public bool IsGuilty { get; private set; }
 
+    public int Crashes => Crash?.Crashes ?? 0;
+
+    public bool IsTestedAlone => Crash is { Probation: Probation.Alone };
+
+    public bool HasFailedTest => Crash is { Strikes: > 0 };
+
     private FailureTracker Failures => activation.Failures;
 
     private CrashRecord? Crash
@@ -57,6 +63,11 @@ internal sealed class ClaimHealth(
         bool isAfterOutage = host.Setting.Now - host.ReconnectedAt < AfterOutage;
         bool hasCrashed = wasAbandoned && !isAfterOutage && host.Setting.Options.FindsCrashingJobs;
         Crash = CrashRecord.ForNextOwner(Crash, hasCrashed);
+        if (Crash is { IsGuilty: true } && activation.Kind.Entities is not null)
+        {
+            Crash = Crash.InQuarantine(); // A partition is tested again, and quarantines only the command.
+        }
+
         if (Crash is { IsWaiting: true } record)
         {
             probations.Add(Admit, record);
@@ -117,6 +128,15 @@ internal sealed class ClaimHealth(
         IsGuilty = false;
         probations.Add(Admit, Crash!);
     }
+
+    public void Clear() => host.Later(() =>
+    {
+        if (!_hasEnded && Crash is not null)
+        {
+            Crash = new CrashRecord(Crashes).AfterLongRun();
+            onChanged();
+        }
+    });
 
     public void End() => _hasEnded = true;
 

@@ -52,6 +52,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     /// <summary>The create revision of the claim; 0 without one.</summary>
     public long Token { get; private set; }
 
+    public ICrashSuspect? Suspect => _reporter.Report.Crash is null ? null : _health;
+
     /// <summary>Null if it is not assigned to this member.</summary>
     public Assignment? Assignment { get; set; }
 
