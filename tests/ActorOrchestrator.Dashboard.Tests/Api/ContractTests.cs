@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Api;
 /// </summary>
 public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededCluster>
 {
-    private const string Document = "../../openapi/v1.json";
+    internal const string Document = "../../openapi/v1.json";
 
     [Fact]
     public async Task The_types_of_the_page_are_those_of_the_document()
@@ -39,7 +39,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
 
         Assert.Equal(36, reads.Length);
 
-        // This cluster has no entities. EntityTests reads them through the page, whose types come from the document.
+        // This cluster has no entities. EntityTests checks their routes.
         foreach ((string path, JsonNode get) in reads.Where(read => !read.Path.Contains("/entities/")))
         {
             string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{feed}", "audit")
@@ -91,7 +91,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         _ => $"{schema["type"]}".Replace("integer", "number"),
     };
 
-    private static IEnumerable<string> Faults(JsonNode? value, JsonNode schema, JsonNode document, string at) =>
+    internal static IEnumerable<string> Faults(JsonNode? value, JsonNode schema, JsonNode document, string at) =>
         value switch
         {
             _ when schema["$ref"] is not null =>

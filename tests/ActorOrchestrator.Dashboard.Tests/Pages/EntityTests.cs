@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Dashboard.Tests.Api;
 using Microsoft.Extensions.DependencyInjection;
 using static Microsoft.Playwright.Assertions;
 
@@ -23,6 +25,7 @@ public sealed class EntityTests(Browser browser) : IClassFixture<Browser>
         await accounts.CallAsync(Markup, 5);
         await accounts.EnqueueAsync(Markup, "no handler", id: "blocking");
         await using App dashboard = await store.WatchAsync("/app/", o => o.AllowCommands = true);
+        await CheckContractsAsync(dashboard);
         await using Tab tab = await browser.OpenAsync(dashboard, "");
 
         await tab.Link("entity accounts").First.ClickAsync();
@@ -41,6 +44,18 @@ public sealed class EntityTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal("403 AO-API-9501", await member.TryAsync(HttpMethod.Delete, "entities?kind=accounts&id=c100"));
         await InboxTests.DoAsync(tab, "Delete", "accounts/c100", "accounts/c100 is deleted.");
         await tab.ShowsAsync("This entity has no state.");
+    }
+
+    private static async Task CheckContractsAsync(App dashboard)
+    {
+        JsonNode document = await dashboard.GetAsync(ContractTests.Document);
+        foreach (string path in (string[])["entities", "entities/ids", "entities/status"])
+        {
+            JsonNode response = document["paths"]![$"/api/v1/{path}"]!["get"]!["responses"]!["200"]!;
+            JsonNode answer = await dashboard.GetAsync($"{path}?kind=accounts&id=c100");
+            Assert.Empty(
+                ContractTests.Faults(answer, response["content"]!["application/json"]!["schema"]!, document, path));
+        }
     }
 
     private sealed record Balance(int Cents, string Password = "hunter2");

@@ -19,8 +19,10 @@ namespace ActorOrchestrator.Tests.Entities;
 public sealed class EntityTestKitTests()
     : TestKit("akka.test.single-expect-default = 60s, akka.loglevel = ERROR"), IAsyncLifetime
 {
+    // No other class uses it, because metrics and traces are shared by the process.
+    private const string Kind = "kit-counters";
+
     private readonly Journal _journal = new();
-    private readonly string _kind = $"counters-{Guid.NewGuid():N}";
     private TestHosts _host = null!;
 
     private IEntities<int> Counters => field ??= _host.Entities<int>();
@@ -28,7 +30,7 @@ public sealed class EntityTestKitTests()
     public async Task InitializeAsync()
     {
         _host = await TestHosts.StartOneAsync(
-            Sys, o => o.AddEntities<Counter, int>(_kind, kind => kind.CallTimeout = RealTime.Patience),
+            Sys, o => o.AddEntities<Counter, int>(Kind, kind => kind.CallTimeout = RealTime.Patience),
             services => services.AddSingleton(_journal).AddScoped<Connection>());
         _host.Timeout = RealTime.Patience;
     }
@@ -107,11 +109,11 @@ public sealed class EntityTestKitTests()
     {
         using (Activity request = new Activity("request").Start())
         {
-            await Counters.CallAsync("a", new Forward(_kind, "b"));
+            await Counters.CallAsync("a", new Forward(Kind, "b"));
             await _journal.UntilAsync($"b in trace {request.TraceId}");
         }
 
-        await Counters.CallAsync("a", new Forward(_kind, "c"));
+        await Counters.CallAsync("a", new Forward(Kind, "c"));
         await _journal.UntilAsync("c in trace ");
     }
 
@@ -122,7 +124,7 @@ public sealed class EntityTestKitTests()
         using var listener = new MeterListener { InstrumentPublished = (one, own) => own.EnableMeasurementEvents(one) };
         listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) =>
         {
-            if (tags is [var kind, ..] && _kind.Equals(kind.Value as string, StringComparison.Ordinal))
+            if (tags is [var kind, ..] && Kind.Equals(kind.Value as string, StringComparison.Ordinal))
             {
                 string name = tags is [_, var outcome] ? $"{outcome.Value}" : instrument.Name.Split('.')[^1];
                 sums.AddOrUpdate(name, value, (_, sum) => sum + value);

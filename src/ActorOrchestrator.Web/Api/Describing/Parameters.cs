@@ -40,7 +40,7 @@ internal static class Parameters
     /// <returns>Null for an unknown name.</returns>
     public static string? Meaning(string name, IEnumerable<IWebModule> modules) => name switch
     {
-        "after" => "Only events after this id. The header Last-Event-ID does the same for a stream.",
+        "after" => "Only events or entities after this id. The header Last-Event-ID does the same for a stream.",
         "code" => "Such as AO-API-9501.",
         "dueAt" => "The due time of the failed run to retry. The default is the run that failed last.",
         "dryRun" => "If true, reports what would happen without changing anything.",
@@ -49,11 +49,11 @@ internal static class Parameters
         "expect" => "Only if the key still has this mod revision; 0 for a key that must not exist.",
         "feed" => "The name of a changefeed.",
         "from" => "The value of next in the previous response.",
-        "id" => "The id of a job.",
+        "id" => "The id of a job or an entity.",
         "inbox" => "Only jobs whose inbox holds such an entry.",
         "key" => @"A key. Write \\ for a backslash, and \xNN for a byte.",
-        "kind" => "A kind of jobs, as it was named in AddJobs.",
-        "limit" => "At most so many, the worst first. The header X-Total-Count tells how many match.",
+        "kind" => "A kind, as it was named in AddJobs or AddEntities.",
+        "limit" => "At most so many. Except for entities, the worst come first, and X-Total-Count counts all.",
         "member" => "The name of a member.",
         "offset" => "How many to leave out at the beginning.",
         "order" => "The action to perform.",
