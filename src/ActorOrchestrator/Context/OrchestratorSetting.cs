@@ -48,6 +48,9 @@ internal sealed record OrchestratorSetting
     /// <summary>Where entities start their actors. Null in a simulation, which does not know Akka.</summary>
     public object? ActorSystem { get; init; }
 
+    /// <summary>Stores a durable command for an actor that has no client; null in a simulation.</summary>
+    public Func<Envelope, JobKind, Task>? EnqueueAsync { get; init; }
+
     /// <summary>For the states and the replies of entities.</summary>
     public SharedReadClient Reads =>
         field ?? LazyInitializer.EnsureInitialized(ref field!, () => new SharedReadClient(Etcd, Continuations));

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorOrchestrator.Entities;
 using Akka.Actor;
 
@@ -9,6 +10,8 @@ namespace ActorOrchestrator;
 /// <typeparam name="TState">What is stored for each entity.</typeparam>
 public abstract class EntityActor<TState> : ReceiveActor
 {
+    private const string NoBecome = "A behavior is not stored, and does not apply to commands. Decide by State.";
+
     private readonly EntityBehavior<TState> _behavior;
 
     /// <summary>Creates the actor of an entity.</summary>
@@ -41,26 +44,47 @@ public abstract class EntityActor<TState> : ReceiveActor
     protected TState State { get => _behavior.State; set => _behavior.State = value; }
 
     /// <summary>Handles a command and replies. The handler may run before the previous one is committed.</summary>
+    [OverloadResolutionPriority(1)] // Above those for ValueTask, which every async lambda also fits.
     protected void Command<TCommand, TReply>(Func<TCommand, TReply> handler) =>
         _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: false);
 
     /// <summary>Handles a command and replies. The handler sees only committed state.</summary>
+    [OverloadResolutionPriority(1)]
     protected void Command<TCommand, TReply>(Func<TCommand, Task<TReply>> handler) =>
         _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: true);
 
     /// <summary>Handles a command. The handler may run before the previous one is committed.</summary>
-    protected void Command<TCommand>(Action<TCommand> handler) => Command<TCommand, string?>(command =>
+    protected void Command<TCommand>(Action<TCommand> handler)
     {
-        handler(command);
-        return default(string);
-    });
+        ArgumentNullException.ThrowIfNull(handler);
+        if (handler.Method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))
+        {
+            throw new ArgumentException(
+                $"{handler.Method.Name} is async void, so nothing can wait for it. Return a Task.", nameof(handler));
+        }
+
+        Command<TCommand, string?>(command =>
+        {
+            handler(command);
+            return default(string);
+        });
+    }
 
     /// <summary>Handles a command. The handler sees only committed state.</summary>
+    [OverloadResolutionPriority(1)]
     protected void Command<TCommand>(Func<TCommand, Task> handler) => Command<TCommand, string?>(async command =>
     {
         await handler(command).ConfigureAwait(false);
         return null;
     });
+
+    /// <summary>Handles a command and replies. The handler sees only committed state.</summary>
+    protected void Command<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handler) =>
+        _behavior.Add(handler, isAsynchronous: true);
+
+    /// <summary>Handles a command. The handler sees only committed state.</summary>
+    protected void Command<TCommand>(Func<TCommand, ValueTask> handler) =>
+        Command<TCommand>(command => handler(command).AsTask());
 
     /// <summary>Sends a command to an entity or a job, exactly once if this handler is committed.</summary>
     /// <exception cref="JobException">This process has not added the kind, or the command cannot be encoded.
@@ -79,6 +103,24 @@ public abstract class EntityActor<TState> : ReceiveActor
 
     /// <summary>Removes the state and the reminders. Later commands find the initial state.</summary>
     protected void Delete() => _behavior.Delete();
+
+    /// <summary>Not supported.</summary>
+    [Obsolete(NoBecome, error: true)]
+    protected new void Become(Action configure) => base.Become(configure);
+
+    /// <summary>Not supported.</summary>
+    [Obsolete(NoBecome, error: true)]
+    protected new void BecomeStacked(Action configure) => base.BecomeStacked(configure);
+
+    /// <summary>Enqueues a command that was sent to <c>Self</c>, such as by a timer or a child.</summary>
+    protected override void Unhandled(object message)
+    {
+        ArgumentNullException.ThrowIfNull(message);
+        if (!_behavior.TryEnqueue(message))
+        {
+            base.Unhandled(message);
+        }
+    }
 
     /// <inheritdoc/>
     protected sealed override bool AroundReceive(Receive receive, object message)

@@ -17,6 +17,9 @@ internal sealed class EntityBehavior<TState>(
     OrchestratorSetting setting, string kind, string id, ICodec<TState> codec, CancellationToken abandoned)
 {
     private readonly Dictionary<string, Handler> _handlers = new(StringComparer.Ordinal);
+    private readonly List<Type> _commandTypes = [];
+    private Task _lastCommit = Task.CompletedTask;
+    private Task _lastEnqueue = Task.CompletedTask;
     private ByteString _initial = ByteString.Empty;
     private TState _state = default!;
 
@@ -54,17 +57,41 @@ internal sealed class EntityBehavior<TState>(
     public void Add<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handle, bool isAsynchronous)
     {
         InputCodec commands = setting.Envelopes.CodecOf(typeof(TCommand));
-        if (typeof(TCommand).IsAbstract || !_handlers.TryAdd(commands.Name, new Handler(isAsynchronous, RunAsync)))
+        if (typeof(TCommand).IsAbstract)
+        {
+            throw new ArgumentException($"{commands.Name} is abstract. Add a handler for each class.", nameof(handle));
+        }
+
+        if (typeof(TReply).GetMethod(nameof(Task.GetAwaiter)) is not null)
         {
             throw new ArgumentException(
-                $"{commands.Name} is abstract, or has a handler already. A handler is for exactly one class, and two "
-                + "classes with the same name need o.AddMessage<T>(\"another name\").",
+                $"The reply to {commands.Name} is a task. Await it in an async lambda.", nameof(handle));
+        }
+
+        if (!_handlers.TryAdd(commands.Name, new Handler(isAsynchronous, RunAsync)))
+        {
+            throw new ArgumentException(
+                $"{commands.Name} has a handler already. Two classes with the same name need "
+                + "o.AddMessage<T>(\"another name\").",
                 nameof(handle));
         }
 
+        _commandTypes.Add(typeof(TCommand));
+
         async ValueTask RunAsync(Turn turn)
         {
-            TReply reply = await handle((TCommand)commands.Read(turn.Entry.Body.ToArray())).ConfigureAwait(false);
+            var command = (TCommand)commands.Read(turn.Entry.Body.ToArray());
+            TReply reply;
+            try
+            {
+                reply = await handle(command).ConfigureAwait(false);
+            }
+            catch when (!abandoned.IsCancellationRequested)
+            {
+                turn.HasHandlerThrown = true;
+                throw;
+            }
+
             if (turn.Entry.Header!.Callers is not null)
             {
                 turn.Reply = StoredReply.Of(reply, setting.Envelopes, turn.Entry.Header.WantsReplyType);
@@ -80,7 +107,8 @@ internal sealed class EntityBehavior<TState>(
     {
         string type = turn.Entry.Header!.Type;
         Handler handler = _handlers.GetValueOrDefault(type)
-            ?? throw new JobException("AO-JOB-0320", $"The entities of {kind} have no handler for {type}.");
+            ?? throw new JobException(
+                "AO-JOB-0320", $"The entities of {kind} have no handler for {type}. Add one with Command<{type}>.");
         if (handler.IsAsynchronous && !turn.FollowsCommit)
         {
             return TurnResult.NeedsCommit;
@@ -95,6 +123,7 @@ internal sealed class EntityBehavior<TState>(
 
         var running = new RunningTurn(this, $"{setting.Root}{kind}/{id}", turn);
         RunningTurn.Current = running;
+        _lastCommit = turn.Committed.Task;
         using Activity? span = StartSpan(turn.Entry.Header);
         try
         {
@@ -127,6 +156,19 @@ internal sealed class EntityBehavior<TState>(
         turn.Commands.Add(Envelopes.Traced(packed, Activity.Current));
     }
 
+    /// <summary>Stores a message that was sent to the actor itself, if it is a command. The last handler may have sent
+    /// it, so it is dropped unless that handler is committed.</summary>
+    public bool TryEnqueue(object message)
+    {
+        if (!_commandTypes.Contains(message.GetType()))
+        {
+            return false;
+        }
+
+        _lastEnqueue = EnqueueAsync(Pack(kind, id, message), Task.WhenAll(_lastEnqueue, _lastCommit));
+        return true;
+    }
+
     public void Schedule(string name, object command, DateTimeOffset dueAt) => RequireTurn().Reminders[name] =
         setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow());
 
@@ -136,6 +178,20 @@ internal sealed class EntityBehavior<TState>(
     {
         RequireTurn().Delete();
         _state = codec.Read(_initial.Span);
+    }
+
+    private async Task EnqueueAsync(Envelope command, Task after)
+    {
+        await after.ConfigureAwait(false);
+        try
+        {
+            JobKind own = ChangeEncoder.KindOf(kind, setting.Options.Jobs);
+            await setting.EnqueueAsync!(command, own).ConfigureAwait(false);
+        }
+        catch (JobException failure)
+        {
+            setting.Telemetry.Jobs.MessageFailed(failure.Code, failure.Message);
+        }
     }
 
     private Activity? StartSpan(MessageHeader header)

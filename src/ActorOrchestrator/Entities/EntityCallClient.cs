@@ -48,6 +48,7 @@ internal sealed class EntityCallClient(
                 $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It will "
                 + "still be handled, and a call with the same id gets its reply. Run `ao entity show` for the cause.",
                 isOutcomeUnknown: true);
+        reply = id is null ? reply : StoredReply.WithoutCommand(reply, command.Type, id);
         StoredReply.RequireSuccess(reply, entity);
         return reply;
     }

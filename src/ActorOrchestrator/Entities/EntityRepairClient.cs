@@ -42,8 +42,9 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     public async Task<bool> CancelReminderAsync(string entity, string name, CancellationToken cancel)
     {
         (EntityRecord record, _) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
-        return record.Reminders.TryGetValue(name, out ReminderPointer? reminder)
-            && await OrderAsync(entity, EntityOrders.CancelReminder, reminder.Id, cancel).ConfigureAwait(false);
+        return record.Reminders.ContainsKey(name)
+            && await OrderAsync(entity, EntityOrders.CancelReminder, EntityOrders.ByName(name), cancel)
+                .ConfigureAwait(false);
     }
 
     /// <summary>Ends the backoff of failing commands, and for one entity also that of its reminders.</summary>

@@ -258,11 +258,6 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
 
         if (_planner.TryWithoutActor(turn) is { } changes)
         {
-            if (turn.Entry.Header!.Type is EntityOrders.Delete)
-            {
-                StopInstance(entity);
-            }
-
             Finish(entity, changes);
             return;
         }
@@ -346,6 +341,11 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
 
     private void Finish(Entity entity, TurnChanges changes)
     {
+        if (changes.Turn.HasDeleted)
+        {
+            StopInstance(entity); // Neither its fields nor its initial state may pass to the next entity with its id.
+        }
+
         entity.Commands.RemoveFirst();
         entity.Record = changes.After;
         entity.Turns++;

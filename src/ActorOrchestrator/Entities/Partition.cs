@@ -162,6 +162,11 @@ internal sealed class Partition(PartitionContext context)
 
     private void OnCommitted(TurnChanges changes)
     {
+        if (changes is { Failed: null, IsFailedCall: false })
+        {
+            changes.Turn.Committed.SetResult();
+        }
+
         Table.OnCommitted(changes);
         _reminders.ReadNoLaterThan(changes.DueAt);
     }

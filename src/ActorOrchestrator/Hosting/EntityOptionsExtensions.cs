@@ -1,4 +1,5 @@
 using ActorOrchestrator.Entities;
+using Akka.Actor;
 
 namespace ActorOrchestrator;
 
@@ -13,8 +14,18 @@ public static class EntityOptionsExtensions
     /// <param name="configure">Changes the defaults.</param>
     public static OrchestratorOptions AddEntities<TActor, TState>(
         this OrchestratorOptions options, string kind, Action<EntityOptions<TState>>? configure = null)
-        where TActor : EntityActor<TState> =>
-        EntityKind.AddTo(options, kind, configure, behavior => new ActorInstance<TState>(typeof(TActor), behavior));
+        where TActor : EntityActor<TState>
+    {
+        if (typeof(TActor).IsAssignableTo(typeof(IActorStash)))
+        {
+            throw new NotSupportedException(
+                $"{typeof(TActor).Name} has a stash, but a stashed command would count as handled. Keep commands that "
+                + "must wait in the state.");
+        }
+
+        return EntityKind.AddTo(
+            options, kind, configure, behavior => new ActorInstance<TState>(typeof(TActor), behavior));
+    }
 
     /// <summary>Offers <see cref="IEntities{TState}"/> for entities that other processes run.</summary>
     public static OrchestratorOptions AddEntityClient<TState>(

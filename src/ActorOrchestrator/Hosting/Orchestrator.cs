@@ -100,6 +100,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         {
             ActorAddress = address.HasGlobalScope ? $"{address}" : null,
             ActorSystem = system,
+            EnqueueAsync = (command, kind) =>
+                Sender!.Inboxes.EnqueueAsync(command, id: null, kind.Options, CancellationToken.None),
         };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;

@@ -153,9 +153,12 @@ internal sealed class EnqueueClient(
     {
         OutgoingMessage message = part.Message;
         var seen = KeyRange.Single(part.SeenKey);
+        Compare isFree = part.FailedEntry is { } failed
+            ? Guard.Value(part.SeenKey).EqualTo(failed)
+            : Guard.CreateRevision(seen).EqualTo(0);
         var request = new TxnRequest
         {
-            Compare = { Guard.CreateRevision(seen).EqualTo(0) },
+            Compare = { isFree },
             Success = { Op.Put(seen.Key, ByteString.CopyFromUtf8(part.Entry ?? message.Stamp)) },
         };
         if (part.ReadsGuards)
@@ -225,9 +228,14 @@ internal sealed class EnqueueClient(
         // Release 0.3.0 deletes a job without its ids, and those do not count for a later job.
         bool isSameJob = part.OnlyLooks || path.IsEntities
             || found.GetValueOrDefault(part.Tail!.SpecKey.ToStringUtf8())?.CreateRevision == part.Tail.SpecCreated;
-        if (isSameJob && found.TryGetValue(part.SeenKey, out KeyValue? seen))
+        string? holder = found.GetValueOrDefault(part.SeenKey)?.Value.ToStringUtf8();
+        if (holder is null)
         {
-            part.Done.TrySetResult(seen.Value.ToStringUtf8().EndsWith(part.Message.Stamp, StringComparison.Ordinal));
+            part.FailedEntry = null;
+        }
+        else if (isSameJob && !holder.Equals(part.FailedEntry, StringComparison.Ordinal))
+        {
+            part.Done.TrySetResult(holder.EndsWith(part.Message.Stamp, StringComparison.Ordinal));
             return;
         }
 
@@ -288,6 +296,9 @@ internal sealed class EnqueueClient(
 
         /// <summary>The key of its entity, if the store has no room for new ones.</summary>
         public string? RequiredRecord { get; set; }
+
+        /// <summary>The value that the key of its id must have; null if that must not exist.</summary>
+        public string? FailedEntry { get; set; } = Message.FailedEntry;
 
         public string ContestedKey => PointerKey ?? Revived?.Key.ToStringUtf8() ?? SeenKey;
 

@@ -32,8 +32,7 @@ internal sealed class ReplyClient(
         try
         {
             bool isWatched = watcher.Phase is WatchPhase.Live;
-            bool isNew = await setting.Telemetry.Jobs
-                .CountAsync(call.To.Kind, sender.SendAsync(call, options, revived: null, cancel)).ConfigureAwait(false);
+            bool isNew = await StoreAsync(call, options, cancel).ConfigureAwait(false);
             isWatched &= isNew;
             TimeSpan pause = isWatched ? MaxPause : FirstPause;
             while (deadline - setting.Now is var left && left > TimeSpan.Zero && !ended.IsCancellationRequested)
@@ -46,7 +45,13 @@ internal sealed class ReplyClient(
                     return await reply.Task.ConfigureAwait(false);
                 }
 
-                if (await TryReadAsync(call, isNew).WaitAsync(cancel).ConfigureAwait(false) is { } read)
+                Found found = await TryReadAsync(call, isNew).WaitAsync(cancel).ConfigureAwait(false);
+                if (!isNew && call.FailedEntry is null && found.Reply is [(byte)RememberedId.Released, ..])
+                {
+                    call = call with { FailedEntry = found.Entry };
+                    isNew = await StoreAsync(call, options, cancel).ConfigureAwait(false);
+                }
+                else if (found.Reply is { } read)
                 {
                     // After a restore, the watch waits for revisions of an earlier history.
                     if (isWatched && !reply.Task.IsCompleted)
@@ -76,19 +81,24 @@ internal sealed class ReplyClient(
         }
     }
 
-    private async Task<ByteString?> TryReadAsync(OutgoingMessage call, bool isNew)
+    private Task<bool> StoreAsync(OutgoingMessage call, JobOptions options, CancellationToken cancel) =>
+        setting.Telemetry.Jobs.CountAsync(call.To.Kind, sender.SendAsync(call, options, revived: null, cancel));
+
+    private async Task<Found> TryReadAsync(OutgoingMessage call, bool isNew)
     {
         try
         {
-            return await (isNew ? ReadAsync(keys.Reply(call.Stamp)) : ReadFirstReplyAsync(call)).ConfigureAwait(false);
+            return isNew
+                ? new Found(await ReadAsync(keys.Reply(call.Stamp)).ConfigureAwait(false), Entry: null)
+                : await ReadFirstReplyAsync(call).ConfigureAwait(false);
         }
         catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
         {
-            return null; // The next read may succeed within the call's timeout.
+            return default; // The next read may succeed within the call's timeout.
         }
     }
 
-    private async Task<ByteString?> ReadFirstReplyAsync(OutgoingMessage call)
+    private async Task<Found> ReadFirstReplyAsync(OutgoingMessage call)
     {
         string seen = keys.Seen(call.To, InboxKeys.SeenNameAt(call.Entity, InboxKeys.SeenName(call.Id, call.Stamp)));
         if ((await ReadAsync(seen).ConfigureAwait(false))?.ToStringUtf8() is { } entry)
@@ -96,12 +106,12 @@ internal sealed class ReplyClient(
             // One commit removes the entry and stores the reply, so the reply is read last.
             if (await ReadAsync(keys.Entry(call.To, entry)).ConfigureAwait(false) is not null)
             {
-                return null;
+                return default;
             }
 
             if (await ReadAsync(keys.Reply(InboxKeys.StampOf(entry))).ConfigureAwait(false) is { } reply)
             {
-                return reply;
+                return new Found(reply, entry);
             }
         }
 
@@ -176,4 +186,7 @@ internal sealed class ReplyClient(
 
         return watcher.DisposeAsync();
     }
+
+    /// <param name="Entry">Of the earlier call that it belongs to.</param>
+    private readonly record struct Found(ByteString? Reply, string? Entry);
 }

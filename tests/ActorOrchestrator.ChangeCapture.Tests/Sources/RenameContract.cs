@@ -111,6 +111,7 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
             ["Insert t 1", "Insert t 2", "Truncate t ", "Insert t 3", "Snapshot t 4", "Snapshot u 3"],
             await rig.StoryAsync(6));
         Assert.Equal([1], batches);
+        await RealTime.UntilAsync(async () => (await rig.LiveAsync()).Notes is not []);
         Assert.Contains("p.t by EXCHANGE", Assert.Single((await rig.LiveAsync()).Notes), StringComparison.Ordinal);
     }
 

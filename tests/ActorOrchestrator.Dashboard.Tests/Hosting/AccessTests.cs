@@ -31,7 +31,7 @@ public sealed class AccessTests : IAsyncLifetime
                select (method.Key, path.Key),
         ];
 
-        Assert.Equal(33, changes.Length);
+        Assert.Equal(34, changes.Length);
         foreach ((string method, string path) in changes)
         {
             Assert.Equal((path, "403 AO-API-9501"), (path, await app.TryAsync(HttpMethod.Parse(method), $"/ao{path}")));

@@ -22,7 +22,8 @@ public sealed class EntityChaosTests
         await using EntityCluster test = await EntityCluster.StartAsync(
             Configure, members: 3, etcd, o => o.AddJobClient<int>("jobs").AddMessage<Length>());
         List<(string Entity, string[] State)> seenByAsynchronous = [];
-        test.OnAppend = OnAppend;
+        HashSet<string> begun = new(StringComparer.Ordinal);
+        test.OnAppend = (entity, text) => OnAppend(entity, text, isFirstRun: begun.Add(text));
         test.OnAwait = (entity, _) =>
         {
             seenByAsynchronous.Add((entity.Id, [.. entity.State]));
@@ -35,7 +36,7 @@ public sealed class EntityChaosTests
             string entity = $"{random.Next(Entities)}";
             for (int i = random.Next(5); i > 0; i--)
             {
-                requests.Add(new Request(entity, $"{"psrtaum"[random.Next(7)]}{requests.Count}"));
+                requests.Add(new Request(entity, $"{"psrtauom"[random.Next(8)]}{requests.Count}"));
             }
 
             SendOpen(test, requests, random);
@@ -44,7 +45,7 @@ public sealed class EntityChaosTests
         }
 
         test.Cluster.Etcd.EndFaults();
-        for (int round = 0; round < 3; round++)
+        for (int round = 0; round < 4; round++)
         {
             await test.WaitAsync(40);
             SendOpen(test, requests, random);
@@ -63,9 +64,9 @@ public sealed class EntityChaosTests
         options.DuplicateWindow = TimeSpan.FromHours(1);
     }
 
-    // The first letter says what it does: plain, send, remind, throw after both, await, send what is refused, or make
-    // another entity fail for ever.
-    private static void OnAppend(EntityBehavior<List<string>> entity, string text)
+    // The first letter says what it does: plain, send, remind, throw after both, await, send what is refused always or
+    // once, or make another entity fail for ever.
+    private static void OnAppend(EntityBehavior<List<string>> entity, string text, bool isFirstRun)
     {
         if (text[0] is 's' or 't')
         {
@@ -77,7 +78,7 @@ public sealed class EntityChaosTests
             entity.Schedule(text, new Append($"+{text}"), entity.Setting.Time.GetUtcNow().AddSeconds(2));
         }
 
-        if (text[0] is 'u')
+        if (text[0] is 'u' || (text[0] is 'o' && isFirstRun))
         {
             entity.Send("jobs", "missing", new Length());
         }
@@ -145,9 +146,9 @@ public sealed class EntityChaosTests
             .SelectMany(entity => test.StateOf($"{entity}").Split(' ', StringSplitOptions.RemoveEmptyEntries));
         Assert.Equal(texts.Concat(effects).Order(StringComparer.Ordinal), stored.Order(StringComparer.Ordinal));
 
-        // The key of an id was created by the commit that stored its command.
+        // The key of an id was last written by the commit that stored its command.
         var storedAt = test.Keys("seen/").ToDictionary(
-            seen => InboxKeys.StampOf(seen.Key.ToStringUtf8()), seen => seen.CreateRevision, StringComparer.Ordinal);
+            seen => InboxKeys.StampOf(seen.Key.ToStringUtf8()), seen => seen.ModRevision, StringComparer.Ordinal);
         foreach (Request request in applied)
         {
             string[] state = test.StateOf(request.Entity).Split(' ');
@@ -169,8 +170,8 @@ public sealed class EntityChaosTests
 
         public SimulatedProcess? Caller { get; set; }
 
-        public bool HasResult => Calls is [.., var last]
-            && (last.IsCompletedSuccessfully || last.Exception?.InnerException is JobException { Code: "AO-JOB-0323" });
+        public bool HasResult => Calls is [.., var last] && (last.IsCompletedSuccessfully
+            || (Text[0] is not 'o' && last.Exception?.InnerException is JobException { Code: "AO-JOB-0323" }));
 
         public Task<int> SendAsync(SimulatedProcess caller) => caller.Entities<List<string>>()
             .CallAsync<int>(Entity, Text[0] is 'a' ? new AppendLater(Text) : new Append(Text), id: Text);

@@ -7,6 +7,24 @@ namespace ActorOrchestrator.Simulation.Tests.Entities;
 public sealed class EntityRepairTests
 {
     [Fact]
+    public async Task A_cancellation_also_ends_a_reminder_that_a_running_handler_sets_again()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAwait = (entity, text) =>
+        {
+            entity.Schedule("again", new AppendLater(text), test.Now);
+            return Task.Delay(TimeSpan.FromSeconds(2), test.Cluster.Time);
+        };
+        test.Enqueue("a", new AppendLater("1"));
+        await test.WaitAsync(3);
+
+        Assert.True(test.Repair(repairs => repairs.CancelReminderAsync("a", "again", default)));
+
+        await test.WaitAsync(10);
+        Assert.Equal("1 1", test.StateOf("a"));
+    }
+
+    [Fact]
     public async Task Discarding_a_hung_call_cancels_its_handler_tells_its_caller_and_frees_the_entity()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();

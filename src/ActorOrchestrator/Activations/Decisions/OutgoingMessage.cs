@@ -28,4 +28,7 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
 
     /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
     public bool IsCall { get; init; }
+
+    /// <summary>The entry of an earlier call with its id, which has failed and released the id.</summary>
+    public string? FailedEntry { get; init; }
 }

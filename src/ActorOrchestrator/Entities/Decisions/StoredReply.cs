@@ -37,13 +37,28 @@ internal static class StoredReply
 
     public static ByteString OfOrder(bool hasChanged) => ByteString.CopyFromUtf8(hasChanged ? "+true" : "+false");
 
-    public static ByteString OfFailure(Exception fault) => ByteString.CopyFromUtf8(
-        $"-{fault.GetType().FullName}\n{ExceptionChain.Truncate(fault.Message, MaxErrorLength)}");
+    /// <param name="isFinal">If not, <see cref="RememberedId.Released"/> replaces the minus sign.</param>
+    public static ByteString OfFailure(Exception fault, bool isFinal) => ByteString.CopyFromUtf8(
+        $"{(isFinal ? '-' : RememberedId.Released)}{fault.GetType().FullName}\n"
+        + ExceptionChain.Truncate(fault.Message, MaxErrorLength));
+
+    /// <summary>The reply to a call with an id ends with a line that has the command's type.</summary>
+    public static ByteString WithCommand(ByteString reply, string type) =>
+        ByteString.CopyFrom([.. reply.Span, .. Encoding.UTF8.GetBytes($"\n{type}")]);
+
+    /// <exception cref="JobException">It is the reply to a command of another type.</exception>
+    public static ByteString WithoutCommand(ByteString reply, string type, string id)
+    {
+        byte[] end = Encoding.UTF8.GetBytes($"\n{type}");
+        return reply.Span.EndsWith(end) ? ByteString.CopyFrom(reply.Span[..^end.Length]) : throw new JobException(
+            "AO-JOB-0321",
+            $"{type} was not stored, because a command of another type has used the id {id} for this entity.");
+    }
 
     /// <exception cref="JobException">The call has failed.</exception>
     public static void RequireSuccess(ByteString reply, string entity)
     {
-        if (reply.Span is [(byte)'-', ..])
+        if (reply.Span is [(byte)'-' or (byte)RememberedId.Released, ..])
         {
             string[] lines = reply.ToStringUtf8()[1..].Split('\n', 2);
             throw new JobException("AO-JOB-0323", $"The call to {entity} has failed, and changed nothing: {lines[^1]}")

@@ -33,8 +33,18 @@ internal sealed class Turn(string entity, StoredMessage entry, EntityRecord befo
     /// <summary>By name. Null cancels the reminder.</summary>
     public Dictionary<string, OutgoingMessage?> Reminders { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>A turn can also fail before its handler, such as in an older version, or after it, at a limit.
+    /// </summary>
+    public bool HasHandlerThrown { get; set; }
+
+    /// <summary>Never completes if the turn fails or is lost.</summary>
+    public TaskCompletionSource Committed { get; } = new();
+
+    public bool HasDeleted { get; private set; }
+
     public void Delete()
     {
+        HasDeleted = true;
         State = null;
         Reminders.Clear();
         foreach (string name in before.Reminders.Keys)

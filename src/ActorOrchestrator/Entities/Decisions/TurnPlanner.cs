@@ -52,10 +52,11 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
                 turn.Reply = StoredReply.OfOrder(record.State is not null || !record.Reminders.IsEmpty);
                 return Succeed(turn);
             case EntityOrders.CancelReminder:
-                string id = EntityOrders.ArgumentOf(turn.Entry);
+                string wanted = EntityOrders.ArgumentOf(turn.Entry);
                 foreach ((string name, ReminderPointer reminder) in record.Reminders)
                 {
-                    if (reminder.Id.Equals(id, StringComparison.Ordinal))
+                    if (wanted.Equals(reminder.Id, StringComparison.Ordinal)
+                        || wanted.Equals(EntityOrders.ByName(name), StringComparison.Ordinal))
                     {
                         turn.Reminders[name] = null;
                     }
@@ -80,7 +81,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     {
         TurnChanges changes = Answer(order, hasChanged: true);
         changes.Discarded = command;
-        Acknowledge(changes, command, StoredReply.OfFailure(new JobException("AO-JOB-0321", reason)));
+        Acknowledge(changes, command, FailureOf(command, new JobException("AO-JOB-0321", reason), isRefusal: true));
         return changes;
     }
 
@@ -108,7 +109,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (entry.Header is { Callers: not null })
         {
             changes.IsFailedCall = true;
-            Acknowledge(changes, entry, StoredReply.OfFailure(fault));
+            Acknowledge(changes, entry, FailureOf(entry, fault, isRefusal: turn.HasHandlerThrown));
             return changes;
         }
 
@@ -142,6 +143,10 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
 
         return changes;
     }
+
+    // A handler that is retried cannot choose another id for its call, so it would get the same failure each time.
+    private static ByteString FailureOf(StoredMessage call, Exception fault, bool isRefusal) =>
+        StoredReply.OfFailure(fault, isFinal: isRefusal && call.Header?.Callers is []);
 
     private static void RequireLimits(Turn turn, int reminders)
     {
@@ -178,9 +183,10 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private void Acknowledge(TurnChanges changes, StoredMessage entry, ByteString reply)
     {
         Remove(changes, entry.Name);
-        if (entry.Header is { Callers: not null })
+        if (entry.Header is { Callers: not null } call)
         {
-            changes.Writes[keys.Inbox.Reply(entry.Stamp)] = reply;
+            changes.Writes[keys.Inbox.Reply(entry.Stamp)] =
+                call.Id is null ? reply : StoredReply.WithCommand(reply, call.Type);
         }
     }
 

@@ -10,7 +10,7 @@ internal static class EntityOrders
 {
     public const string Delete = "ao:delete";
 
-    /// <summary>Its argument is the reminder's id, so it cannot hit a later reminder with the same name.</summary>
+    /// <summary>Its argument is the reminder's id, or <see cref="ByName"/>.</summary>
     public const string CancelReminder = "ao:cancel-reminder";
 
     /// <summary>Its argument is the key of a waiting command, a line break, and the reason for its caller.</summary>
@@ -30,6 +30,10 @@ internal static class EntityOrders
 
     /// <summary>Whether it is about the waiting commands, and so must not wait behind them.</summary>
     public static bool Overtakes(StoredMessage entry) => entry.Header?.Type is Discard or RetryNow;
+
+    /// <summary>Takes the place of a reminder's id, which changes each time that the reminder sets itself again.
+    /// </summary>
+    public static string ByName(string reminder) => $"={reminder}";
 
     public static string ArgumentOf(StoredMessage order) => Encoding.UTF8.GetString(order.Body);
 }

@@ -23,6 +23,10 @@ internal sealed record RememberedId(
     /// <summary>Added to each window, for the request's own time and for the difference between two clocks.</summary>
     public const int SlackSeconds = 30;
 
+    /// <summary>Begins the reply of a failed call whose id may run again. The id's key stays until another call replaces
+    /// it, because the first request may still be sent twice.</summary>
+    public const char Released = '!';
+
     private const int MaxRecheckSeconds = 3_600;
 
     /// <param name="name">Unique, so that it replaces no other record.</param>
@@ -58,11 +62,12 @@ internal sealed record RememberedId(
 
         // A record also lists the attempts that were refused, whose keys belong to other commands.
         var ifOwn = new TxnRequest { Compare = { Guard.Value(key).EqualTo(Entry) }, Success = { Op.Delete(key) } };
+        List<RequestOp> deletions = [Op.Txn(ifOwn)];
         string entryKey = InboxKeys.StampOf(Entry);
         if (JobAddress.FromPath(Job).IsEntities)
         {
             entryKey = InboxKeys.WithoutGroup(Entry);
-            ifOwn.Success.Add(Op.Delete(keys.Reply(InboxKeys.StampOf(Entry))));
+            deletions.Add(Op.Delete(keys.Reply(InboxKeys.StampOf(Entry))));
         }
 
         return Op.Txn(new TxnRequest
@@ -73,7 +78,7 @@ internal sealed record RememberedId(
                 Guard.IsAbsent(keys.Entry(Job, InboxKeys.DeadLetterName(entryKey))),
                 Guard.CreateRevision(KeyRange.Prefix($"{key}/")).EqualTo(0),
             },
-            Success = { Op.Txn(ifOwn) },
+            Success = { deletions },
         });
     }
 

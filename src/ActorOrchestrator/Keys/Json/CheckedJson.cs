@@ -31,6 +31,10 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
 
     private volatile bool _hasReportedRename;
 
+    /// <summary>Whether it also refuses <see cref="HiddenData"/>. An entity would lose that with each command, while
+    /// released jobs keep it in memory.</summary>
+    public bool RefusesHiddenData { get; init; }
+
     /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
     public static string? FindFault()
     {
@@ -72,10 +76,12 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
     public void Write(T value, IBufferWriter<byte> to)
     {
         byte[] written, again;
+        T read;
         try
         {
             written = JsonSerializer.SerializeToUtf8Bytes(value, Options);
-            again = JsonSerializer.SerializeToUtf8Bytes(_json.Read(written), Options);
+            read = _json.Read(written);
+            again = JsonSerializer.SerializeToUtf8Bytes(read, Options);
         }
         catch (Exception fault) when (fault is JsonException or NotSupportedException or InvalidOperationException
             or FormatException or ArgumentException)
@@ -95,6 +101,7 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
             loss = JsonWriteCheck.FindDifference(JsonElement.Parse(written), JsonElement.Parse(again));
         }
 
+        loss ??= RefusesHiddenData ? HiddenData.Find(value, read, _shape.Value) : null;
         if (loss is not null)
         {
             throw Refusal(loss.ToString(), cause: null);

@@ -166,7 +166,7 @@ internal static class JsonWriteCheck
         return null;
     }
 
-    private static IEnumerable ElementsOf(object collection, bool isDictionary) => collection switch
+    public static IEnumerable ElementsOf(object collection, bool isDictionary) => collection switch
     {
         IDictionary dictionary when isDictionary => dictionary.Values,
         IEnumerable when isDictionary => PartsOfPairs(collection, "Value"),

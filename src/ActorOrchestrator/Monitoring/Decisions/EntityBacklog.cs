@@ -51,7 +51,8 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
             return null;
         }
 
-        string text = $"A delivery to {worst.Id} keeps failing, and is retried: {worst.Error}";
+        string others = Late.Count(one => one.Error is not null) > 1 ? " (`ao inbox list` shows more)" : "";
+        string text = $"A delivery to {worst.Id} keeps failing{others}: {worst.Error}";
         return AlertOf(Severity.Error, InboxAlerts.FailingCode, text) with { Since = worst.Since };
     }
 
