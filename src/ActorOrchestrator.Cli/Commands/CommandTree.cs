@@ -83,7 +83,8 @@ internal static class CommandTree
             },
             new Command("endpoint", "Status and health of etcd endpoints.")
             {
-                new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv(),
+                Aliases = { "en" }, // Scripts from before `ao entity` may use this prefix.
+                Subcommands = { new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv() },
             },
             Store(),
             new ErrorVerb(),
