@@ -2,8 +2,8 @@ namespace ActorOrchestrator.Cli.Nodes;
 
 /// <summary>The entities of <c>--with dm,jobs</c>: accounts that pay each other once a second.</summary>
 /// <remarks>
-/// <para><b>Receives.</b> <c>DemoPay</c> from a member that starts, and as its own reminder; <c>DemoDeposit</c> from accounts.
-/// </para>
+/// <para><b>Receives.</b> <c>DemoPay</c> from a member that starts, and as its own reminder; <c>DemoDeposit</c> from
+/// accounts.</para>
 /// <para><b>Sends.</b> <c>DemoDeposit</c>, in the commit that debits it.</para>
 /// <para><b>Failure.</b> A handler that throws changes nothing, and is retried.</para>
 /// </remarks>
