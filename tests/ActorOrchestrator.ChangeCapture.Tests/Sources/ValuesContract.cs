@@ -170,7 +170,9 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
             await rig.UntilAsync(_ => rig.Consumer.Changes.Length >= (at + 1) * Rows);
             bool isTwice = key.Contains('(', StringComparison.Ordinal) || type.Length > 50;
             double reads = (await ReadAsync() - before) / (double)Rows;
-            Assert.True(reads < (isTwice ? 2.2 : 1.2), $"{type} ({key}): each row was read {reads} times.");
+
+            // The counters include the feed's polls of the data dictionary, whose number depends on the time taken.
+            Assert.True(reads < (isTwice ? 2.5 : 1.5), $"{type} ({key}): each row was read {reads} times.");
         }
 
         Assert.Equal(
