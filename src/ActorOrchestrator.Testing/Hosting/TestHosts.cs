@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
+using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Testing.Calendar;
 using ActorOrchestrator.Testing.Hosting;
@@ -288,6 +290,13 @@ public sealed class TestHosts : IAsyncDisposable
         while (await UntilQuietAsync(groups, end).ConfigureAwait(false) is { IsAtEnd: false } view)
         {
             _clock.JumpTo(view.Next);
+            foreach (CalendarGroup group in groups)
+            {
+                // A host does this on a timer, which does not notice the jump.
+                await new IdExpiryClient(new EtcdCommitStore(Etcd), group.Keys.Inbox)
+                    .ExpireAsync(view.Next, long.MaxValue, CancellationToken.None).ConfigureAwait(false);
+            }
+
             all.ForEach(one => one.OnClockChanged());
         }
     }

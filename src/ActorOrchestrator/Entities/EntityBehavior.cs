@@ -18,6 +18,9 @@ internal sealed class EntityBehavior<TState>(
 {
     private readonly Dictionary<string, Handler> _handlers = new(StringComparer.Ordinal);
     private readonly List<Type> _commandTypes = [];
+
+    // A handler can start tasks that run in parallel. Each effect is either part of its turn, or refused.
+    private readonly Lock _effectsLock = new();
     private Task _lastCommit = Task.CompletedTask;
     private Task _lastEnqueue = Task.CompletedTask;
     private ByteString _initial = ByteString.Empty;
@@ -136,7 +139,10 @@ internal sealed class EntityBehavior<TState>(
         }
         finally
         {
-            running.HasEnded = true;
+            lock (_effectsLock)
+            {
+                running.HasEnded = true;
+            }
         }
 
         ByteString state = StoredValues.Merge(codec, turn.State, codec.Encode(_state));
@@ -153,7 +159,10 @@ internal sealed class EntityBehavior<TState>(
     {
         Turn turn = RequireTurn();
         Envelope packed = Pack(receiverKind, receiverId, command) with { IsExempt = turn.IsInboxFull };
-        turn.Commands.Add(Envelopes.Traced(packed, Activity.Current));
+        lock (_effectsLock)
+        {
+            RequireTurn().Commands.Add(Envelopes.Traced(packed, Activity.Current));
+        }
     }
 
     /// <summary>Stores a message that was sent to the actor itself, if it is a command. The last handler may have sent
@@ -169,15 +178,26 @@ internal sealed class EntityBehavior<TState>(
         return true;
     }
 
-    public void Schedule(string name, object command, DateTimeOffset dueAt) => RequireTurn().Reminders[name] =
-        setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow());
+    public void Schedule(string name, object command, DateTimeOffset dueAt) =>
+        SetReminder(name, setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow()));
 
-    public void CancelReminder(string name) => RequireTurn().Reminders[name] = null;
+    public void CancelReminder(string name) => SetReminder(name, reminder: null);
 
     public void Delete()
     {
-        RequireTurn().Delete();
-        _state = codec.Read(_initial.Span);
+        lock (_effectsLock)
+        {
+            RequireTurn().Delete();
+            _state = codec.Read(_initial.Span);
+        }
+    }
+
+    private void SetReminder(string name, OutgoingMessage? reminder)
+    {
+        lock (_effectsLock)
+        {
+            RequireTurn().Reminders[name] = reminder;
+        }
     }
 
     private async Task EnqueueAsync(Envelope command, Task after)

@@ -103,6 +103,11 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         if (await ReadAsync(Keys.Entry(InboxKeys.Commands + key), cancel).ConfigureAwait(false) is { } stored
             && store.EntryOf(stored) is { Header.Entity: { } receiver } command)
         {
+            if (await TryDeleteUnhostedAsync(stored).ConfigureAwait(false))
+            {
+                return true;
+            }
+
             await inboxes.Repairs.ReleaseNameAsync(Keys.Address, command, cancel).ConfigureAwait(false);
             return await OrderAsync(receiver, EntityOrders.Discard, $"{key}\nAn operator has discarded it.", cancel)
                 .ConfigureAwait(false);
@@ -119,6 +124,17 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         return reminder is not null
             && await OrderAsync(entity, EntityOrders.CancelReminder, reminder.Id, cancel).ConfigureAwait(false);
     }
+
+    // A misspelled kind never gets a partition that could carry out an order.
+    private Task<bool> TryDeleteUnhostedAsync(KeyValue entry) => JobClient.Guarded(mayWrite: true, async () =>
+    {
+        var request = new TxnRequest
+        {
+            Compare = { Guard.IsAbsent(Keys.Layout) },
+            Success = { Op.Delete(KeyRange.Single(entry.Key)) },
+        };
+        return (await new EtcdCommitStore(inboxes.Etcd).TxnAsync(request).ConfigureAwait(false)).Succeeded;
+    });
 
     // A tool sends few orders, and must leave no watch behind.
     private async Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel)

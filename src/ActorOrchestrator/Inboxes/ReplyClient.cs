@@ -113,12 +113,18 @@ internal sealed class ReplyClient(
             {
                 return new Found(reply, entry);
             }
+
+            // A reply is deleted only together with its id.
+            if (entry.Equals((await ReadAsync(seen).ConfigureAwait(false))?.ToStringUtf8(), StringComparison.Ordinal))
+            {
+                throw new JobException(
+                    "AO-JOB-0321",
+                    $"The id {call.Id} belongs to a command that was enqueued or discarded, and has no reply.");
+            }
         }
 
         throw new JobException(
-            "AO-JOB-0322",
-            $"The id {call.Id} has no reply: it belongs to an enqueued command, or its window has just ended.",
-            isOutcomeUnknown: true);
+            "AO-JOB-0322", $"The id {call.Id} has no reply, because its window has just ended.", isOutcomeUnknown: true);
     }
 
     private async Task<ByteString?> ReadAsync(string key) =>

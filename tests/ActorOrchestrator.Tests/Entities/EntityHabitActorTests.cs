@@ -16,7 +16,9 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
     private IEntities<int> Counters => field ??= _host.Entities<int>();
 
     public async Task InitializeAsync() => _host = await TestHosts.StartOneAsync(
-        Sys, o => o.AddEntities<Counter, int>("habits", kind => kind.CallTimeout = RealTime.Patience));
+        Sys,
+        o => o.AddEntities<Counter, int>("habits", kind => kind.CallTimeout = RealTime.Patience)
+            .AddEntityClient<long>("misspelled"));
 
     public async Task DisposeAsync() => await _host.DisposeAsync();
 
@@ -53,12 +55,67 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
         await Counters.CallAsync<long>("a", new Close()), await Counters.CallAsync<long>("a", new Close()));
 
     [Fact]
+    public async Task Every_command_arrives_that_parallel_tasks_of_a_handler_send()
+    {
+        for (int call = 0; call < 50; call++)
+        {
+            await Counters.CallAsync("a", new FanOut("b", Count: 8));
+        }
+
+        Assert.Equal(400, await Counters.CallAsync<int>("b", 0));
+    }
+
+    [Fact]
+    public async Task A_generic_command_does_not_run_the_handler_for_other_type_arguments()
+    {
+        await Counters.CallAsync("a", new Boxed<int>(1));
+
+        JobException refusal = await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync("a", new Boxed<long>(1)));
+        Assert.Contains("no handler for Boxed<Int64>", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_call_with_the_id_of_an_enqueued_command_is_refused_for_good()
+    {
+        await Counters.EnqueueAsync("a", 1, id: "used");
+
+        JobException refusal = await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync("a", 1, id: "used"));
+        Assert.Equal(("AO-JOB-0321", false), (refusal.Code, refusal.IsOutcomeUnknown));
+    }
+
+    [Fact]
+    public async Task The_calendar_of_a_test_ends_the_duplicate_window()
+    {
+        await Counters.CallAsync("a", 1, id: "again");
+        await _host.AdvanceCalendarAsync(TimeSpan.FromMinutes(9));
+        Assert.Equal(1, await Counters.CallAsync<int>("a", 1, id: "again"));
+
+        await _host.AdvanceCalendarAsync(TimeSpan.FromMinutes(9));
+        Assert.Equal(2, await Counters.CallAsync<int>("a", 1, id: "again"));
+    }
+
+    [Fact]
+    public async Task A_command_for_a_kind_that_no_process_hosts_can_be_discarded()
+    {
+        IEntities<long> misspelled = _host.Entities<long>();
+        await misspelled.EnqueueAsync("a", 1);
+
+        string key = Assert.Single((await misspelled.GetInboxAsync("a")).Entries).Key;
+        Assert.Equal(1, await misspelled.DiscardDeadLettersAsync(key));
+        Assert.Empty((await misspelled.GetInboxAsync("a")).Entries);
+    }
+
+    [Fact]
     public void A_stash_is_refused() =>
         Assert.Throws<NotSupportedException>(() => new OrchestratorOptions().AddEntities<Stashing, int>("stashing"));
 
     private sealed record ToSelf(int Step);
 
     private sealed record Close;
+
+    private sealed record FanOut(string To, int Count);
+
+    private sealed record Boxed<T>(T Value);
 
     private sealed class Stashing() : EntityActor<int>(0), IWithUnboundedStash
     {
@@ -74,6 +131,8 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
             Command<int, int>(AddAsync);
             Command<long>(step => AddLongAsync(step));
             Command<ToSelf>(OnToSelf);
+            Command<FanOut>(FanOutAsync);
+            Command<Boxed<int>, int>(boxed => State += boxed.Value);
             Command<Close, long>(_ =>
             {
                 Delete();
@@ -97,6 +156,18 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
             Self.Tell(command.Step);
             Timers.StartSingleTimer("timer", command.Step, TimeSpan.FromMilliseconds(1));
             ArgumentOutOfRangeException.ThrowIfNegative(command.Step, nameof(command));
+        }
+
+        private async Task FanOutAsync(FanOut command)
+        {
+            using var start = new Barrier(command.Count);
+            await Task.WhenAll(Enumerable.Range(0, command.Count).Select(_ => Task.Factory.StartNew(
+                () =>
+                {
+                    start.SignalAndWait(CancellationToken);
+                    Send("habits", command.To, 1);
+                },
+                CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
         }
 
         private async ValueTask<int> AddAsync(int step)

@@ -25,6 +25,7 @@ internal static class MessageCodecs
         }
     }
 
-    public static InputCodec DefaultOf(Type type) =>
-        (InputCodec)typeof(MessageCodecs).GetMethod(nameof(Of))!.MakeGenericMethod(type).Invoke(null, [null, null])!;
+    /// <summary>For a type that is not registered. Its name includes its type arguments.</summary>
+    public static InputCodec DefaultOf(Type type) => (InputCodec)typeof(MessageCodecs).GetMethod(nameof(Of))!
+        .MakeGenericMethod(type).Invoke(null, [TypeNames.Of(type), null])!;
 }
