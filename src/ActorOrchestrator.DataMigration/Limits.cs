@@ -168,6 +168,10 @@ internal static class Limits
     /// <summary>How long a runner rests at the end of the log before it looks for more.</summary>
     public static readonly TimeSpan LogPause = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>How long a source tries to reach the DDL that another one waits at, before it asks for its own again.
+    /// </summary>
+    public static readonly TimeSpan YieldTime = TimeSpan.FromSeconds(5);
+
     /// <summary>After so many looks in vain, 5 seconds of them, a source is quiet, and is looked at less often.
     /// </summary>
     public const int QuietLooks = 25;

@@ -69,7 +69,8 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4812",
             "The target cannot have a foreign key while the task runs.",
-            "Its parent is not moved, or tables are merged. The binlog lacks the changes made by CASCADE and SET NULL.",
+            "Its parent is not moved, or the merge cannot have the key. The binlog lacks the changes made by CASCADE "
+            + "and SET NULL.",
             "Do what the message says. A key that changes no rows can wait for the cutover."),
         new(
             "AO-CHK-4813",
@@ -149,7 +150,8 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4835",
             "A table cannot be copied again.",
-            "Other sources or tasks write to it, or its task has finished or is not between database servers.",
+            "Other tasks write to it, or several sources without a shard-mode, or its task has finished or is not "
+            + "between database servers.",
             "Run ao task verify <task> --repair, or give the table a task of its own."),
         new(
             "AO-CHK-4840",

@@ -76,6 +76,17 @@ internal sealed class MySqlSource(
             },
             cancellationToken);
 
+    public ValueTask<List<TableName>> ListAsync(CancellationToken stop)
+    {
+        return ExplainAsync(RunAsync());
+
+        async ValueTask<List<TableName>> RunAsync()
+        {
+            using MySqlConnection connection = await _scope.OpenAsync(stop).ConfigureAwait(false);
+            return await new UpstreamTables(_scope, connection).NamesAsync(stop).ConfigureAwait(false);
+        }
+    }
+
     public async ValueTask<IReadOnlyDictionary<TableName, TableDefinition>> BeginCopyAsync(
         CancellationToken cancellationToken)
     {

@@ -63,6 +63,21 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         return [.. tables.OrderBy(table => table.Name)];
     }
 
+    /// <summary>Cheaper than a list, because the server opens no table for its statistics.</summary>
+    public async Task<List<TableName>> NamesAsync(CancellationToken stop)
+    {
+        List<TableName> names = [];
+        foreach (TableName schema in (await SchemasAsync(stop).ConfigureAwait(false)).Where(scope.Moves))
+        {
+            string sql = $"SELECT TABLE_NAME FROM information_schema.TABLES WHERE {SqlSession.About(schema)} "
+                + "AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')";
+            List<string[]> rows = await connection.RunAsync(sql, stop).ConfigureAwait(false);
+            names.AddRange(rows.Select(row => schema with { Table = row[0] }).Where(scope.Moves));
+        }
+
+        return names;
+    }
+
     /// <summary>The present definitions of tables.</summary>
     /// <param name="tables">Which ones.</param>
     /// <param name="stop">Gives up.</param>

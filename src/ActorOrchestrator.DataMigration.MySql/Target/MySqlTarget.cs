@@ -92,9 +92,11 @@ internal sealed class MySqlTarget : IServerTarget
         return hasRows;
     }
 
-    public async ValueTask<bool> IsSharedAsync(TableName table, CancellationToken stop)
+    public async ValueTask<bool> IsSharedAsync(
+        TableName table, IEnumerable<string> exceptSources, CancellationToken stop)
     {
-        string sql = $"SELECT 1 FROM {_store.Tables.Note} WHERE subtask<>{_store.Id} "
+        string ids = string.Join(',', exceptSources.Select(_store.IdOf).Append(_store.Id));
+        string sql = $"SELECT 1 FROM {_store.Tables.Note} WHERE subtask NOT IN ({ids}) AND name LIKE 'table/%' "
             + $"AND LOCATE(LOWER({Quoted.Text(SyncNotes.StartOfTable(table))}),LOWER(value))=1 LIMIT 1";
         long found = 0;
         await ExplainedAsync(async () => found = await _lanes[0].NumberAsync(sql, stop).ConfigureAwait(false))

@@ -13,13 +13,17 @@ internal static class CopySelection
         Dictionary<TableName, string> dependents = [];
         foreach (ComparedSource source in servers.Sources)
         {
+            bool hasAllKeys = source.Config.ShardMode is ShardMode.None;
             Dictionary<TableName, TableSchema> children = [];
             foreach (TableName name in source.Tables.Moved)
             {
                 ShownTable? shown = await ShownTable.ReadAsync(source.Server, name, stop).ConfigureAwait(false);
                 if (shown is { ForeignKeys.IsEmpty: false })
                 {
-                    children[name] = TableDefinition.Parse(shown.Create).Schema;
+                    TableSchema schema = TableDefinition.Parse(shown.Create).Schema;
+                    children[name] = hasAllKeys
+                        ? schema
+                        : schema.WithForeignKeys(schema.ForeignKeys.Where(key => key.Cascades));
                 }
             }
 
@@ -27,7 +31,8 @@ internal static class CopySelection
             TableName TargetOf(TableName name) => source.Tables.TargetOf(name)!.Value;
             IEnumerable<TableName> copied = source.Tables.Moved
                 .Where(name => chosen.Contains(TargetOf(name)) || dependents.ContainsKey(TargetOf(name)));
-            while (CopyDependents.Of(copied, children, source.Config.ShardMode is ShardMode.None) is [_, ..] more)
+            bool hasKeys = hasAllKeys || !source.Config.Settings.AllowCascades;
+            while (CopyDependents.Of(copied, children, hasKeys) is [_, ..] more)
             {
                 more.ForEach(one => dependents.TryAdd(TargetOf(one.Table), one.Why));
             }

@@ -109,6 +109,44 @@ internal sealed class TaskProgress(
             ends.Add((source, tables, await source.EndAsync(stop).ConfigureAwait(false)));
         }
 
+        // A statement of one source can have the others copy a merged table again, although they were at their ends.
+        string? behind;
+        while ((behind = await WaitAsync(ends, began, stop).ConfigureAwait(false)) is null
+            && await FindCopyingAsync(stop).ConfigureAwait(false) is { } copying)
+        {
+            Standing? said = standing is null ? null : await standing(copying, stop).ConfigureAwait(false);
+            if (said?.Halt is not null || time.GetElapsedTime(began) > Patience)
+            {
+                return $"on {copying} the task {said?.Halt ?? "has yet to copy a merged table"}";
+            }
+
+            await Task.Delay(LastPause, time, stop).ConfigureAwait(false);
+        }
+
+        return behind;
+    }
+
+    /// <summary>A source of a merge that copies or is about to, by the checkpoints of one moment.</summary>
+    private async Task<string?> FindCopyingAsync(CancellationToken stop)
+    {
+        if (!servers.Sources[0].Config.HasMembership)
+        {
+            return null;
+        }
+
+        Dictionary<string, string> sources = servers.Sources
+            .ToDictionary(IdOf, source => source.Config.Source, StringComparer.Ordinal);
+        List<string[]> rows = await servers.Target.QueryAsync(
+            $"SELECT name,value,subtask FROM {_meta.Note} WHERE subtask IN ({string.Join(',', sources.Keys)}) "
+            + $"AND id='{SqlText.Digest("state")}'",
+            stop).ConfigureAwait(false);
+        string[]? copying = rows.Find(row => StateOf([row]) is not { Unit: SyncUnit.Sync, IsAsking: false });
+        return copying is null ? null : sources[$"'{copying[2]}'"];
+    }
+
+    private async Task<string?> WaitAsync(
+        List<(ComparedSource, TableName[], LogPlace)> ends, long began, CancellationToken stop)
+    {
         foreach ((ComparedSource source, TableName[] tables, LogPlace end) in ends)
         {
             TimeSpan pause = FirstPause;

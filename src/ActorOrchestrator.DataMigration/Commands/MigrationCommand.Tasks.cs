@@ -88,6 +88,9 @@ public abstract partial record MigrationCommand
     /// <param name="Tables">By their names there.</param>
     internal sealed record CopyTables(string Task, string Source, ImmutableArray<TableName> Tables) : MigrationCommand
     {
+        /// <inheritdoc cref="Keys.CopyOrderRecord.Targets"/>
+        public ImmutableArray<TableName> Targets { get => field.IsDefault ? [] : field; init; }
+
         internal override ImmutableArray<string> Resources => [$"task:{Task}"];
     }
 }

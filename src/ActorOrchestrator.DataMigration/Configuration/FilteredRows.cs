@@ -14,6 +14,10 @@ internal static class FilteredRows
         Skips(config, table, EventKinds.Delete, EventKinds.TruncateTable, EventKinds.DropTable)
         || config.ExpressionFiltersOf(table).Any(one => one.DeleteValueExpr is not "");
 
+    /// <summary>Whether a new copy would have other rows than the log has led to.</summary>
+    public static bool MayDifferFromCopy(SubtaskConfig config, TableName table) =>
+        SkipsWrites(config, table) || SkipsDeletes(config, table) || config.Settings.Where is not null;
+
     private static bool Skips(SubtaskConfig config, TableName table, params EventKinds[] kinds)
     {
         var filter = new LogFilter(config.EventFilters, config.Matching);

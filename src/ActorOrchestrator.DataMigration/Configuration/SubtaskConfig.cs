@@ -20,7 +20,11 @@ internal sealed record SubtaskConfig(
     /// <summary>The form of subtasks with a rule that version 0.2.0 would pass over, and so write other rows.</summary>
     public const int RulesForm = 3;
 
-    internal override int NewestForm => RulesForm;
+    /// <summary>The form of subtasks with <c>follow-shards</c>, for which version 0.4.0 would keep rows silently.
+    /// </summary>
+    public const int FollowForm = 4;
+
+    internal override int NewestForm => FollowForm;
 
     /// <summary>Grows when the task is to begin anew: a checkpoint of a smaller life is not continued. 0 continues any.
     /// </summary>
@@ -53,6 +57,12 @@ internal sealed record SubtaskConfig(
 
     [JsonIgnore]
     public bool IsBetweenServers => Flavors.IsServer(Flavor) && Flavors.IsServer(To.Kind);
+
+    /// <summary>Whether its shards can leave their merged tables and join them again, which takes a copy in rounds.
+    /// </summary>
+    [JsonIgnore]
+    public bool HasMembership =>
+        ShardMode is not ShardMode.None && Mode is TaskMode.All or TaskMode.Incremental && IsBetweenServers;
 
     /// <summary>Its routes, in their order.</summary>
     public ImmutableArray<RouteRule> Routes { get => field.IsDefault ? [] : field; init; }

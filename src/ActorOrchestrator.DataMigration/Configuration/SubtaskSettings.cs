@@ -62,6 +62,12 @@ public sealed record SubtaskSettings : Stored
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AutoRecopy { get; init; }
 
+    /// <summary>Whether a merged table loses the rows of a shard that is truncated, dropped or renamed. The task then
+    /// copies it again from the remaining shards. Otherwise the rows stay, with a warning.</summary>
+    /// <value>The default is false. In a file: <c>follow-shards: true</c>.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FollowShards { get; init; }
+
     /// <summary>Whether a run of gh-ost or pt-online-schema-change becomes an ALTER of the real table.</summary>
     /// <value>The default is false.</value>
     public bool OnlineDdl { get; init; }

@@ -12,8 +12,15 @@ internal static class TaskSplitter
            let source = sourceOf(instance.SourceId)
                ?? throw new ArgumentException($"Source \"{instance.SourceId}\" has no configuration.", nameof(task))
            let subtask = Subtask(task, instance, source)
-           select HasNewRules(subtask) ? subtask with { Form = SubtaskConfig.RulesForm } : subtask,
+           select subtask with { Form = FormOf(subtask) },
     ];
+
+    private static int FormOf(SubtaskConfig subtask) => subtask switch
+    {
+        { Settings.FollowShards: true } => SubtaskConfig.FollowForm,
+        _ when HasNewRules(subtask) => SubtaskConfig.RulesForm,
+        _ => subtask.Form,
+    };
 
     private static bool HasNewRules(SubtaskConfig subtask) =>
         subtask.Settings is { Where: not null } or { OnDuplicate: not DuplicateRows.Error }

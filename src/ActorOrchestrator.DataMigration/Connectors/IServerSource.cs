@@ -16,6 +16,9 @@ internal interface IServerSource : ISource
     /// renamed behind its position.</summary>
     ImmutableArray<TableName> Redefined { get; }
 
+    /// <summary>The moved tables that the account can see now.</summary>
+    ValueTask<List<TableName>> ListAsync(CancellationToken stop);
+
     /// <summary>Takes a snapshot of some pending tables, unless the log is still far behind.</summary>
     /// <param name="units">All of them, in their order.</param>
     /// <param name="isAtEnd">Whether the log has just had nothing new.</param>

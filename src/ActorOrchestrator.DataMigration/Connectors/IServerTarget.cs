@@ -12,5 +12,6 @@ internal interface IServerTarget : ITarget
     ValueTask<bool?> HasRowsAsync(TableName table, CancellationToken stop);
 
     /// <summary>Whether the checkpoint of another subtask names the table, even of one that was stopped.</summary>
-    ValueTask<bool> IsSharedAsync(TableName table, CancellationToken stop);
+    /// <param name="exceptSources">Sources of this task that do not count.</param>
+    ValueTask<bool> IsSharedAsync(TableName table, IEnumerable<string> exceptSources, CancellationToken stop);
 }

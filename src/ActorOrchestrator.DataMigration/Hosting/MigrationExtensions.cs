@@ -3,6 +3,7 @@ using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.DataMigration.ShardDdl.Membership;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 using ActorOrchestrator.DataMigration.Workers;
@@ -97,7 +98,7 @@ public static class MigrationExtensions
 
     /// <summary>The parts of a master, in the order in which they decide.</summary>
     internal static IReadOnlyList<IComponent> Components() =>
-        [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()];
+        [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent(), new MembershipComponent()];
 
     // The application has read the key by itself, so a capture in the same host knows no path that it could refuse.
     private static void Protect(OrchestratorOptions orchestrator, SecretKey? key)

@@ -33,6 +33,7 @@ namespace ActorOrchestrator.DataMigration.Keys;
 [JsonSerializable(typeof(ForcedSchemaRecord))]
 [JsonSerializable(typeof(ShardSourceRecord))]
 [JsonSerializable(typeof(ShardTableRecord))]
+[JsonSerializable(typeof(MembershipRecord))]
 [JsonSerializable(typeof(PessimistInfo))]
 [JsonSerializable(typeof(PessimistOperation))]
 [JsonSerializable(typeof(OptimistInfo))]

@@ -57,6 +57,8 @@ internal sealed class DmKeys
             "work/shard/table/{path*}", DmJson.Default.ShardTableRecord, KeyScope.Shared);
         ForcedSchemas = Paths<ShardTableId, ForcedSchemaRecord>(
             "work/shard/schema/{path*}", DmJson.Default.ForcedSchemaRecord, KeyScope.Shared);
+        Memberships = Paths<ShardId, MembershipRecord>(
+            "work/shard/membership/{path*}", DmJson.Default.MembershipRecord, KeyScope.Shared);
         PessimistInfos = Paths<ShardId, PessimistInfo>(
             "work/pessimist/info/{path*}", DmJson.Default.PessimistInfo, KeyScope.Shared);
         PessimistOperations = Paths<ShardId, PessimistOperation>(
@@ -133,6 +135,8 @@ internal sealed class DmKeys
 
     /// <summary>Schemas that an operator has set. The worker deletes what it has taken.</summary>
     public KeyFamily<ShardTableId, ForcedSchemaRecord> ForcedSchemas { get; }
+
+    public KeyFamily<ShardId, MembershipRecord> Memberships { get; }
 
     public KeyFamily<ShardId, PessimistInfo> PessimistInfos { get; }
 

@@ -85,6 +85,9 @@ internal sealed record TaskRecord(TaskConfig Config, long Generation = 1, TaskSt
 {
     /// <summary>Sources that have a subtask.</summary>
     public ImmutableArray<string> Sources { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Sources that were added after the task had started; null for none.</summary>
+    public ImmutableArray<string>? LateSources { get; init; }
 }
 
 /// <summary>The dump files of a subtask lie on the disk of one worker until they are loaded.</summary>

@@ -6,14 +6,43 @@ namespace ActorOrchestrator.DataMigration.Keys;
 /// <param name="Tables">How many.</param>
 internal sealed record ShardSourceRecord(int Tables) : Stored
 {
-    /// <summary>The downstream tables that they go to, such as <c>`db`.`t`</c>.</summary>
+    /// <summary>The downstream tables that they write to, such as <c>`db`.`t`</c>.</summary>
     public ImmutableArray<TableName> Targets { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>See <see cref="MembershipRecord.Ticket"/>; 0 if it takes no such orders.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Ticket { get; init; }
+
+    /// <summary>Whether it stands still until its ticket is answered, even if by no order.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAsking { get; init; }
+
+    /// <summary>How many of its tables are outside their merged tables.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Outsiders { get; init; }
+
+    public ImmutableArray<Remains> Remains { get => field.IsDefault ? [] : field; init; }
 }
 
 /// <summary>One upstream table of a subtask.</summary>
 /// <param name="Target">Where its rows go.</param>
 /// <param name="Schema">Its tracked schema as CREATE TABLE.</param>
-internal sealed record ShardTableRecord(TableName Target, string Schema) : Stored;
+internal sealed record ShardTableRecord(TableName Target, string Schema) : Stored
+{
+    /// <summary>Its schema with its cascades, as locks compare it; null if it has none.</summary>
+    public string? LockSchema { get; init; }
+
+    /// <summary>See <see cref="ShardDdl.DdlTrail"/>.</summary>
+    public string? Trail { get; init; }
+
+    /// <summary>Whether it neither writes to the target nor takes part in its locks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOutside { get; init; }
+
+    /// <summary>Whether the log has created it, and it has never had a row.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBlank { get; init; }
+}
 
 /// <summary>All tables of a source that go to one target have reached these DDLs; the source waits.</summary>
 /// <param name="Target">The downstream table.</param>
@@ -50,6 +79,10 @@ internal sealed record OptimistInfo(TableName Target, string Position, string Be
     /// <summary>Its schema after each of them.</summary>
     [JsonConverter(typeof(OneOrMany))]
     public ImmutableArray<string> After { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Whether the target has no row of the table, so that no value of it can be lost.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsEmpty { get; init; }
 }
 
 /// <summary>What a table that has sent an info is to do.</summary>
@@ -96,6 +129,10 @@ internal sealed record OptimistOperation(
     /// <summary>Of a redirect: who executes the DDL that all have reached, for the master; empty for the table itself.
     /// </summary>
     public string Executor { get => field ?? ""; init; }
+
+    /// <summary>Of an error: whether no DDL of another table can cure it, but only a new copy.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsCopy { get; init; }
 
     /// <summary>Whether the table is behind its DDLs.</summary>
     [JsonIgnore]

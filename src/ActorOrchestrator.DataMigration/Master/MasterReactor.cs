@@ -2,7 +2,8 @@ using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.DataMigration.Master;
 
-/// <summary>Runs at the leader: scheduler, pessimist and optimist, in this order, on the same snapshot (M1).</summary>
+/// <summary>Runs at the leader: scheduler, pessimist, optimist and membership, in this order, on the same snapshot
+/// (M1).</summary>
 /// <remarks>
 /// <para>
 /// <b>Start.</b> One component more in each tick: a tick begins when all groups of the one before have settled, so

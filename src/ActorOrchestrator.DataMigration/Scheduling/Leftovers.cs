@@ -43,6 +43,7 @@ internal static class Leftovers
             .. Find(keys.Verifications, id => snapshot.Get(keys.Tasks, id) is Lookup<TaskRecord>.Absent, "task"),
             .. Find(keys.LoadTasks, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.ShardSources, id => IsGone(id.Task, id.Source), "subtask"),
+            .. Find(keys.Memberships, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.PessimistInfos, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.PessimistOperations, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.ShardTables, id => IsGone(id.Task, id.Source), "subtask"),
@@ -69,6 +70,7 @@ internal static class Leftovers
             .. One(keys.CopyOrders, subtask),
             .. One(keys.LoadTasks, shard), .. One(keys.ShardSources, shard), .. One(keys.Verifications, task),
             .. One(keys.PessimistInfos, shard), .. One(keys.PessimistOperations, shard),
+            .. One(keys.Memberships, shard),
             .. Below(keys.ShardTables), .. Below(keys.ForcedSchemas), .. Below(keys.OptimistInfos),
             .. Below(keys.OptimistOperations),
             .. snapshot.Lookups(keys.DroppedColumns, task)

@@ -45,6 +45,12 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
     /// <exception cref="DdlException">The step does not fit the table.</exception>
     public TableDraft Draft(string shown) => Draft(shown, Parts());
 
+    /// <summary>Whether adding a column gives existing rows values that another server cannot repeat.</summary>
+    /// <param name="isSpread">See <see cref="DdlOrigin.IsSpread"/>.</param>
+    public static bool HasUnloggedValues(ColumnSchema column, TableSchema table, bool isSpread) =>
+        column.IsAutoIncrement || (column.Default is { IsExpression: true, Text: var text }
+            && (Calls(text, Unrepeatable, table) || (isSpread && Calls(text, Clocks, table))));
+
     /// <summary>Whether an expression uses one of some functions. A column may have the name of one.</summary>
     private static bool Calls(string expression, ImmutableArray<string> functions, TableSchema table)
     {
@@ -103,12 +109,27 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
             }
             else if (!(IsDeferred && part is AddIndex add && table.Index(add.Index.Name) is not null))
             {
-                draft.Apply(part);
+                draft.Apply(WithDetails(part, draft.After));
             }
         }
 
         draft.Complete();
         return draft;
+    }
+
+    /// <summary>A definition that a lock has worked out has no comment and no capitals, so the column keeps its own.
+    /// </summary>
+    private DdlStatement WithDetails(DdlStatement part, TableSchema table)
+    {
+        if (step.Origin is not { IsSpread: true } origin || part is not ModifyColumn change
+            || table.Column(change.Definition.Column.Name) is not { } there
+            || origin.Statements.SelectMany(one => one.Read()).OfType<ModifyColumn>()
+                .Any(written => written.ToSql(step.Target).Is(change.ToSql(step.Target))))
+        {
+            return part;
+        }
+
+        return change with { Definition = new(change.Definition.Column with { Details = there.Details }) };
     }
 
     private string? Alter(TableDraft draft, DdlStatement[] parts)
@@ -117,6 +138,11 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         IEnumerable<ColumnSchema> added = parts.OfType<AddColumn>().Select(add => add.Definition.Column)
             .Concat(draft.After.Columns)
             .Where(column => draft.After.Column(column.Name) is not null && draft.OriginOf(column.Name) is null);
+        if (hasRows && step.Origin is { IsAlone: true })
+        {
+            RequireSameDefaults(draft);
+        }
+
         string? sql = AlterText.Of(step.Target, draft);
         return hasRows && step.Kind is DdlKind.AlterTable
             && added.FirstOrDefault(column => IsUnlogged(column, draft.After)) is { } unlogged
@@ -124,9 +150,32 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
                 : sql;
     }
 
-    private bool IsUnlogged(ColumnSchema column, TableSchema table) => column.IsAutoIncrement
-        || (column.Default is { IsExpression: true, Text: var text }
-            && (Calls(text, Unrepeatable, table) || (step.Origin is { IsSpread: true } && Calls(text, Clocks, table))));
+    private bool IsUnlogged(ColumnSchema column, TableSchema table) =>
+        HasUnloggedValues(column, table, step.Origin is { IsSpread: true });
+
+    /// <summary>Another shard has added the column, so this one's rows have the default that it has in the target.
+    /// </summary>
+    private void RequireSameDefaults(TableDraft draft)
+    {
+        static bool IsNull(ColumnSchema column) => column is { IsNullable: true, Default: null };
+
+        IEnumerable<DdlStatement> written = step.Origin!.Statements.SelectMany(one => one.Read());
+        foreach (AddColumn add in written.OfType<AddColumn>().Where(one => step.Sql.Contains(one.ToSql(step.Target))))
+        {
+            if (draft.OriginOf(add.Column) is { Generated: null } there && IsNull(there) != IsNull(add.Definition.Column))
+            {
+                throw new RunnerException(
+                    DdlStep.UnloggedValuesCode,
+                    $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which {step.Target} "
+                    + "already has with another default. The rows of this shard would keep that default. To accept "
+                    + "that, run ao dm statement skip <task> -s <source>. For the source's values, copy the table "
+                    + "again: ao task copy <task> <table>.")
+                {
+                    Statement = step.Position,
+                };
+            }
+        }
+    }
 
     private RunnerException Unlogged(ColumnSchema column) => new(
         DdlStep.UnloggedValuesCode,

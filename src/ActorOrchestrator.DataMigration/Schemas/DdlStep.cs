@@ -21,6 +21,17 @@ internal sealed record DdlStep(
     /// <summary>The position by which an operator can skip or replace it; empty if it is not in the log.</summary>
     public string Statement => Origin is { IsUnlogged: true } ? "" : Position;
 
+    /// <summary>Those of the foreign keys that it creates.</summary>
+    public IEnumerable<string> ForeignKeyNames() => Sql.SelectMany(sql => new WrittenDdl(sql).Read())
+        .Concat(Origin?.Statements.SelectMany(written => written.Read()) ?? [])
+        .SelectMany(part => part switch
+        {
+            CreateTable create => create.Schema.ForeignKeys,
+            AddForeignKey add => [add.Key],
+            _ => [],
+        })
+        .Select(key => key.Name).Where(name => name is not "");
+
     /// <summary>Whether foreign keys that change no row are left for the cut-over.</summary>
     public bool DefersKeys { get; init; }
 
@@ -86,6 +97,7 @@ internal sealed record DdlStep(
                 cause: wrong)
             {
                 Statement = Statement,
+                Misfit = Target,
             };
         }
     }
@@ -136,7 +148,12 @@ internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsS
     [JsonIgnore]
     public bool IsCorrection { get; init; }
 
-    /// <summary>Null unless the target mirrors the table. Shards are not mirrored, so it is never stored.</summary>
+    /// <summary>Whether a shard that has rows in the target executes it without the other shards.</summary>
+    [JsonIgnore]
+    public bool IsAlone { get; init; }
+
+    /// <summary>Null unless the target has the table's foreign keys. A shard gets it when its lock has resolved, so it
+    /// is never stored.</summary>
     [JsonIgnore]
     public MirroredChange? Mirror { get; init; }
 }

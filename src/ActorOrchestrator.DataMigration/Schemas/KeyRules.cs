@@ -13,9 +13,8 @@ internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?>
         _ when !Flavors.IsServer(config.Flavor) || !Flavors.IsServer(config.To.Kind) =>
             "Only a server gets foreign keys. Exclude the table",
         _ when WhyNever(table, key) is { } never => never,
-        _ when config.ShardMode is not ShardMode.None =>
-            "With shard-mode a table can wait for a DDL while its parent continues. If these tables are not merged, "
-            + "give them a task without shard-mode. Otherwise let the application change the child rows itself",
+        _ when config.ShardMode is not ShardMode.None && !IsMerged(key) =>
+            "With shard-mode, the target gets only cascades, and none if their loss is accepted",
         _ => null,
     };
 
@@ -28,10 +27,14 @@ internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?>
             return $"Its parent {parent} is not moved. Move that too";
         }
 
-        return ShardColumns.Of(config, parent).IsEmpty
+        ImmutableArray<(string Name, string Value)> added = ShardColumns.Of(config, parent);
+        bool includesThem = IsMerged(key) && key is { OnDelete: not "SET NULL", OnUpdate: not "SET NULL" }
+            && added.SequenceEqual(ShardColumns.Of(config, table));
+        return added.IsEmpty || includesThem
             ? null
-            : $"The ids of {parent} are unique only with the columns that its route adds. Let the application change "
-                + "the child rows itself";
+            : $"The ids of {parent} are unique only with the columns that its route adds. A key can include them with "
+                + "shard-mode, if it has no SET NULL and the child's route adds the same. Otherwise let the "
+                + "application change the child rows itself";
     }
 
     /// <summary>The keys of an upstream table as its target gets them.</summary>
@@ -39,12 +42,25 @@ internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?>
         keys.Where(key => WhyNot(table, key) is null).Select(key => Routed(table, key));
 
     /// <summary>A key whose parent is moved, with the names of the target.</summary>
-    public ForeignKey Routed(TableName table, ForeignKey key) =>
-        key.Moved(table.Table, route(table)!.Value.Table) with { Parent = route(key.In(table.Schema).Parent)!.Value };
+    public ForeignKey Routed(TableName table, ForeignKey key)
+    {
+        TableName parent = key.In(table.Schema).Parent;
+        string[] added = [.. ShardColumns.Of(config, parent).Select(column => column.Name)];
+        return key.Moved(table.Table, route(table)!.Value.Table) with
+        {
+            Columns = key.Columns.AddRange(added),
+            Parent = route(parent)!.Value,
+            ParentColumns = key.ParentColumns.AddRange(added),
+        };
+    }
 
     /// <summary>What the target would lose by a key, and what to do; null for nothing.</summary>
     public string? Loss(TableName table, ForeignKey key) => key.Cascades && WhyNot(table, key) is { } why
         ? $"{table} has a foreign key with CASCADE or SET NULL, whose changes the binlog lacks, and the target cannot "
             + $"have that key. {why}, or accept the loss with {CheckItems.Field}: [{CheckItems.Cascades}]."
         : null;
+
+    // A merge that has accepted the loss may have begun without the keys.
+    private bool IsMerged(ForeignKey key) =>
+        config.ShardMode is not ShardMode.None && key.Cascades && !config.Settings.AllowCascades;
 }

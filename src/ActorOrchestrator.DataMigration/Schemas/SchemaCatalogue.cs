@@ -18,7 +18,8 @@ internal static class SchemaCatalogue
             "A binlog identifies columns by position, so the tracked table must have the same ones in order.",
             "Give a replacement with the same columns in the same order, or change the target by hand and skip it."),
         new("AO-DDL-5154", "A new or changed column would have different values in the target than in the source.",
-            "The source did not log them: they are random, counted, of its own zone, or converted in its own way.",
+            "The source did not log them: they are random, counted, of its own zone, or converted in its own way. Or "
+            + "other shards have passed the statement without this one.",
             "Copy the table again with ao task copy, or set auto-recopy: true. Or add or change the column in the "
             + "target by hand, and run ao task resume <task>."),
         new("AO-DDL-5155", "A filter with action: Error has stopped the task at an event.",

@@ -42,13 +42,14 @@ internal static class ForcedKeeping
 
     private static PatchGroup Tell(WorkerTick work, PatchGroup group, ShardTableId id, TrackedTable table)
     {
-        var info = new OptimistInfo(table.Target, "", table.Schema, IgnoreConflict: true)
+        string schema = table.LockSchema ?? table.Schema;
+        var info = new OptimistInfo(table.Target, "", schema, IgnoreConflict: true)
         {
-            Ddls = [table.Schema],
-            After = [table.Schema],
+            Ddls = [schema],
+            After = [schema],
         };
         return group
-            .Mutate(work.Keys.ShardTables, id, _ => Patch.Set(new ShardTableRecord(table.Target, table.Schema)))
+            .Mutate(work.Keys.ShardTables, id, _ => Patch.Set(table.ToRecord()))
             .Mutate(work.Keys.OptimistInfos, id, _ => Patch.Set(info));
     }
 }

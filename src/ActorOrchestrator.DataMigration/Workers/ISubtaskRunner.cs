@@ -81,7 +81,11 @@ internal sealed record ForcedSchema(TableName Table, string Schema, long Revisio
 /// <summary>Tables that an operator wants emptied in the target, and copied again.</summary>
 /// <param name="Tables">Upstream.</param>
 /// <param name="Revision">When it was said: no other one has the same.</param>
-internal sealed record CopyOrder(ImmutableArray<TableName> Tables, long Revision);
+internal sealed record CopyOrder(ImmutableArray<TableName> Tables, long Revision)
+{
+    /// <inheritdoc cref="Keys.CopyOrderRecord.Targets"/>
+    public ImmutableArray<TableName> Targets { get; init; } = [];
+}
 
 /// <summary>What a call of a runner has come to.</summary>
 internal abstract record StepOutcome

@@ -8,6 +8,12 @@ internal static class OptimistShard
     public static ImmutableArray<DdlAnswer> Speak(WorkerTick work, ShardId shard, RunnerStatus runner)
     {
         var answers = ImmutableArray.CreateBuilder<DdlAnswer>();
+        if (runner.Ddl is { } ddl)
+        {
+            // This comes first, because freeing a table gives up the wait, and others may rely on its answer.
+            answers.AddRange(Settle(work, shard, runner, ddl));
+        }
+
         foreach (TableName parked in runner.Parked.Keys)
         {
             // Whatever was decided later than to leave the table ends that: it is read again, and asks again.
@@ -17,11 +23,6 @@ internal static class OptimistShard
             {
                 answers.Add(new DdlAnswer.Unpark(parked));
             }
-        }
-
-        if (runner.Ddl is { } ddl)
-        {
-            answers.AddRange(Settle(work, shard, runner, ddl));
         }
 
         ForgetRedirects(work, shard, runner);
@@ -60,23 +61,46 @@ internal static class OptimistShard
             return [];
         }
 
+        bool waits = operation.Value.Stage
+            is ConflictStage.Detected or ConflictStage.Error or ConflictStage.SkipAndWaitForRedirect;
+        if (operation.Value.NeedsCopy)
+        {
+            return [new DdlAnswer.Behind(ddl.Position)];
+        }
+
+        if (waits && ShardLeads.TryEndWait(work, shard, runner, ShardMode.Optimistic, _ => true) is { } answer)
+        {
+            return [answer];
+        }
+
         long revision = operation.State.ModRevision;
+        bool isStrict = work.Snapshot.ValueOf(work.Keys.Subtasks, new(shard.Source, shard.Task)) is { IsStrict: true };
         return operation.Value.Stage switch
         {
             ConflictStage.None or ConflictStage.Unlocked =>
                 [new DdlAnswer.Execute(ddl.Position, operation.Value.Ddls, revision)],
             ConflictStage.SkipAndWaitForRedirect => [new DdlAnswer.Park(ddl.Position, revision)],
+
+            // It has only run ahead. The shard that has to follow may need this source to read on.
+            ConflictStage.Detected or ConflictStage.Error when !isStrict && ShardLeads.IsAnyBehind(work, shard, runner) =>
+                [new DdlAnswer.Park(ddl.Position, revision)],
             _ => [],
         };
     }
 
     private static bool IsAbout(OptimistInfo info, DdlWait ddl) =>
         info.Position.Equals(ddl.Position, StringComparison.Ordinal) && info.Ddls.SequenceEqual(ddl.Ddls)
-        && info.Before.Equals(ddl.Before, StringComparison.Ordinal) && info.After.SequenceEqual(ddl.After);
+        && info.Before.Equals(ddl.Before, StringComparison.Ordinal) && info.After.SequenceEqual(ddl.After)
+        && (ddl.IsEmpty || !info.IsEmpty);
 
     private static void Tell(WorkerTick work, ShardId shard, DdlWait ddl)
     {
-        var info = new OptimistInfo(ddl.Target, ddl.Position, ddl.Before) { Ddls = ddl.Ddls, After = ddl.After };
+        var info = new OptimistInfo(ddl.Target, ddl.Position, ddl.Before)
+        {
+            Ddls = ddl.Ddls,
+            After = ddl.After,
+            IsEmpty = ddl.IsEmpty,
+        };
         work.Write(work.Working(shard, $"info/{ddl.Table}").Mutate(
             work.Keys.OptimistInfos, TableKeeping.IdOf(shard, ddl.Table), _ => Patch.Set(info)));
     }
@@ -96,8 +120,7 @@ internal static class OptimistShard
             .Mutate(work.Keys.OptimistOperations, id, old => Done(old, redirect: false));
         if (runner.Tables.GetValueOrDefault(ddl.Table) is { } table)
         {
-            group = group.Mutate(
-                work.Keys.ShardTables, id, _ => Patch.Set(new ShardTableRecord(table.Target, table.Schema)));
+            group = group.Mutate(work.Keys.ShardTables, id, _ => Patch.Set(table.ToRecord()));
         }
 
         work.Write(group);

@@ -8,16 +8,27 @@ internal static class PessimistShard
 {
     public static ImmutableArray<DdlAnswer> Speak(WorkerTick work, ShardId shard, RunnerStatus runner)
     {
-        if (runner.Ddl is not { } ddl)
+        var info = work.Snapshot.Get(work.Keys.PessimistInfos, shard) as Lookup<PessimistInfo>.Found;
+        var operation = work.Snapshot.Get(work.Keys.PessimistOperations, shard) as Lookup<PessimistOperation>.Found;
+        if (TryWithdraw(work, shard, runner, info?.Value, operation?.Value) || runner.Ddl is not { } ddl)
         {
             return [];
         }
 
-        var info = work.Snapshot.Get(work.Keys.PessimistInfos, shard) as Lookup<PessimistInfo>.Found;
-        var operation = work.Snapshot.Get(work.Keys.PessimistOperations, shard) as Lookup<PessimistOperation>.Found;
         if (ddl.Operation > 0)
         {
             return Acknowledge(work, shard, ddl, info, operation);
+        }
+
+        if (operation is null && ExecutionOf(work, shard.Task, ddl.Target) is null)
+        {
+            DdlAnswer? answer =
+                ShardLeads.TryEndWait(work, shard, runner, ShardMode.Pessimistic, source => !WaitsAlike(source))
+                ?? FindDeadlock(work, shard, runner, info?.State.ModRevision ?? 0);
+            if (answer is not null)
+            {
+                return [answer];
+            }
         }
 
         if (info is null || !IsAbout(info.Value, ddl))
@@ -36,7 +47,69 @@ internal static class PessimistShard
             : operation.Value.Exec
                 ? [new DdlAnswer.Execute(ddl.Position, operation.Value.Ddls, operation.State.ModRevision)]
                 : [new DdlAnswer.Skip(ddl.Position, operation.State.ModRevision)];
+
+        bool WaitsAlike(string source) => source.Is(shard.Source)
+            || work.Snapshot.ValueOf(work.Keys.PessimistInfos, shard with { Source = source })?.Ddls
+                .SequenceEqual(ddl.Ddls) is true;
     }
+
+    /// <summary>A source can wait in only one lock. If two wait for each other, all follow the newest info. One that
+    /// cannot do so asks again, and so has the newest.</summary>
+    private static DdlAnswer.Yield? FindDeadlock(WorkerTick work, ShardId shard, RunnerStatus runner, long askedAt)
+    {
+        DdlWait own = runner.Ddl!;
+        Lookup<PessimistInfo>.Found? newest = work.Snapshot.Entries(work.Keys.PessimistInfos, shard.Task)
+            .Where(other => other.Key != shard && IsMember(other.Key, own.Target)
+                && IsMember(shard, other.Value.Value.Target)
+                && ExecutionOf(work, shard.Task, other.Value.Value.Target) is null)
+            .Select(other => other.Value).MaxBy(other => other.State.ModRevision);
+        return newest is not null && newest.Value.Target != own.Target
+            && newest.State.ModRevision > Math.Max(askedAt, runner.YieldedAt)
+                ? new DdlAnswer.Yield(own.Position, newest.Value.Target, newest.State.ModRevision)
+                : null;
+
+        bool IsMember(ShardId source, TableName target) =>
+            work.Snapshot.ValueOf(work.Keys.ShardSources, source)?.Targets.Contains(target) is true;
+    }
+
+    /// <summary>Takes the source out of a round that it has left without an answer, such as for a new copy. If another
+    /// source executes the DDLs for it, it counts as having skipped them.</summary>
+    private static bool TryWithdraw(
+        WorkerTick work, ShardId shard, RunnerStatus runner, PessimistInfo? info, PessimistOperation? operation)
+    {
+        DdlWait? ddl = runner.Ddl;
+        PessimistOperation? expecting = work.Snapshot.Entries(work.Keys.PessimistOperations, shard.Task)
+            .Where(entry => entry.Key != shard).Select(entry => entry.Value.Value)
+            .FirstOrDefault(told => told.Exec && told.Target != ddl?.Target
+                && told.Members.Contains(shard.Source, StringComparer.Ordinal)
+                && !runner.Parked.Keys.Any(name => runner.Tables.GetValueOrDefault(name)?.Target == told.Target));
+        bool owesSkip = expecting is not null && operation is not { Done: true }
+            && (operation is null || operation.Target == expecting.Target);
+        bool hasLeft = (info is not null && info.Target != ddl?.Target)
+            || (operation is { Done: false } && operation.Target != ddl?.Target);
+        if (!owesSkip && !hasLeft)
+        {
+            return false;
+        }
+
+        PessimistOperation? skipped = owesSkip ? expecting! with { Exec = false, Done = true, Members = [] } : null;
+        work.Write(work.Working(shard, "withdraw")
+            .Mutate(work.Keys.PessimistInfos, shard, now => now is Lookup<PessimistInfo>.Found
+                ? Patch.Delete
+                : Patch.Unchanged)
+            .Mutate(work.Keys.PessimistOperations, shard, now => now switch
+            {
+                Lookup<PessimistOperation>.Found { Value.Done: true } => Patch.Unchanged,
+                _ when skipped is not null => Patch.Set(skipped),
+                Lookup<PessimistOperation>.Found => Patch.Delete,
+                _ => Patch.Unchanged,
+            }));
+        return true;
+    }
+
+    private static PessimistOperation? ExecutionOf(WorkerTick work, string task, TableName target) => work.Snapshot
+        .Entries(work.Keys.PessimistOperations, task).Select(entry => entry.Value.Value)
+        .FirstOrDefault(operation => operation.Exec && operation.Target == target);
 
     private static bool IsAbout(PessimistInfo info, DdlWait ddl) =>
         info.Position.Equals(ddl.Position, StringComparison.Ordinal) && info.Ddls.SequenceEqual(ddl.Ddls);

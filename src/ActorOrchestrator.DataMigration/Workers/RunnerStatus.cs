@@ -59,12 +59,42 @@ internal sealed record RunnerStatus
 
     /// <summary>The DDL that it waits for; null for none.</summary>
     public DdlWait? Ddl { get; init; }
+
+    /// <summary>The revision of the last <see cref="DdlAnswer.Yield"/>.</summary>
+    public long YieldedAt { get; init; }
+
+    /// <summary>See <see cref="MembershipRecord.Ticket"/>; 0 if it never takes such orders.</summary>
+    public long Ticket { get; init; }
+
+    /// <summary>False while it loads a round of a copy, or has to acknowledge a DDL.</summary>
+    public bool TakesOrders { get; init; }
+
+    /// <inheritdoc cref="ShardSourceRecord.IsAsking"/>
+    public bool IsAsking { get; init; }
+
+    public ImmutableArray<Remains> Remains { get => field.IsDefault ? [] : field; init; }
 }
 
 /// <summary>An upstream table.</summary>
 /// <param name="Target">Where its rows go.</param>
 /// <param name="Schema">As CREATE TABLE, at the position up to which it is applied.</param>
-internal sealed record TrackedTable(TableName Target, string Schema);
+internal sealed record TrackedTable(TableName Target, string Schema)
+{
+    /// <inheritdoc cref="ShardTableRecord.LockSchema"/>
+    public string? LockSchema { get; init; }
+
+    /// <inheritdoc cref="ShardTableRecord.Trail"/>
+    public string? Trail { get; init; }
+
+    /// <inheritdoc cref="ShardTableRecord.IsOutside"/>
+    public bool IsOutside { get; init; }
+
+    /// <inheritdoc cref="ShardTableRecord.IsBlank"/>
+    public bool IsBlank { get; init; }
+
+    public ShardTableRecord ToRecord() =>
+        new(Target, Schema) { LockSchema = LockSchema, Trail = Trail, IsOutside = IsOutside, IsBlank = IsBlank };
+}
 
 /// <summary>DDLs that others have a say in. The runner holds until it is answered.</summary>
 /// <param name="Position">Where they are in the log: the same after each restart.</param>
@@ -81,6 +111,9 @@ internal sealed record DdlWait(string Position, TableName Target, TableName Tabl
 
     /// <summary>The schema after each of them.</summary>
     public ImmutableArray<string> After { get; init; } = [];
+
+    /// <inheritdoc cref="OptimistInfo.IsEmpty"/>
+    public bool IsEmpty { get; init; }
 
     /// <summary>How long its texts are together: others have to read them.</summary>
     public int Length => Before.Length + Ddls.Sum(ddl => ddl.Length) + After.Sum(schema => schema.Length);
@@ -103,6 +136,20 @@ internal abstract record DdlAnswer(string Position)
 
     /// <summary>Leave the table before the statement; the other tables go on (optimistic).</summary>
     public sealed record Park(string Position, long Operation) : DdlAnswer(Position);
+
+    /// <summary>Another shard has passed them already, so no lock will resolve.</summary>
+    public sealed record Behind(string Position) : DdlAnswer(Position);
+
+    /// <summary>Its tables are blank, and need not wait. A new shard may repeat DDLs from before the task.</summary>
+    public sealed record StepOut(string Position) : DdlAnswer(Position);
+
+    /// <summary>Two sources wait for each other at different tables. This one reads on for a while, to reach the DDL of
+    /// the other (pessimistic).</summary>
+    /// <param name="Revision">Of the other's info.</param>
+    public sealed record Yield(string Position, TableName Target, long Revision) : DdlAnswer(Position);
+
+    /// <summary>Tables join or leave their merged tables. It is an answer to no DDL.</summary>
+    public sealed record Membership(MembershipRecord Orders) : DdlAnswer("");
 
     /// <summary>The operation is acknowledged: forget it and go on.</summary>
     public sealed record Proceed(string Position) : DdlAnswer(Position);

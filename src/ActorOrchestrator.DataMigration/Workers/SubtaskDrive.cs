@@ -66,7 +66,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
             : !_isOpen ? (Order.IsPaused ? null : new RunnerCall.Open())
             : Pending() is { } answer ? new RunnerCall.Answer(answer)
             : Order.IsPaused || _isFinished ? (_isFlushed ? null : new RunnerCall.Flush())
-            : runner.Status.Ddl is null ? new RunnerCall.Step() : null;
+            : runner.Status is { Ddl: null, IsAsking: false } ? new RunnerCall.Step() : null;
 
         // A rest after the last event is no reason to keep an answer or a pause waiting; one after a failure is.
         bool mayRest = next is RunnerCall.Step || _failed is not null;
@@ -124,6 +124,8 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         return Order.Answers.FirstOrDefault(answer => answer switch
         {
             DdlAnswer.Unpark unpark => status.Parked.ContainsKey(unpark.Table),
+            DdlAnswer.Membership next => status.TakesOrders && status.Ticket == next.Orders.Ticket,
+            DdlAnswer.Yield other when other.Revision <= status.YieldedAt => false,
             DdlAnswer.Proceed => status.Ddl is { Operation: > 0 } done && IsAt(done, answer),
             _ => status.Ddl is { Operation: 0 } waiting && IsAt(waiting, answer),
         });

@@ -45,20 +45,25 @@ internal static class SubtaskKeeping
         TellDump(work, shard, runner.HasDump);
         ForgetCopyOrder(work, id, runner.CopyOrder);
         if (!ForcedKeeping.Settle(work, shard, runner)
-            || !TableKeeping.Register(work, shard, runner) || config.ShardMode is ShardMode.None
+            || !TableKeeping.Register(work, shard, config.ShardMode, runner) || config.ShardMode is ShardMode.None
             || runner.Ddl is { Length: > Limits.InfoLength })
         {
             return [];
         }
 
-        return config.ShardMode is ShardMode.Pessimistic
+        ImmutableArray<DdlAnswer> answers = config.ShardMode is ShardMode.Pessimistic
             ? PessimistShard.Speak(work, shard, runner)
             : OptimistShard.Speak(work, shard, runner);
+
+        // A table that is about to be emptied need not execute a DDL first.
+        return work.Snapshot.ValueOf(work.Keys.Memberships, shard) is { } orders && orders.Ticket == runner.Ticket
+            ? answers.Insert(0, new DdlAnswer.Membership(orders))
+            : answers;
     }
 
     private static CopyOrder? CopyOrderOf(WorkerTick work, SubtaskId id) =>
         work.Snapshot.Get(work.Keys.CopyOrders, id) is Lookup<CopyOrderRecord>.Found found
-            ? new CopyOrder(found.Value.Tables, found.State.ModRevision)
+            ? new CopyOrder(found.Value.Tables, found.State.ModRevision) { Targets = found.Value.Targets }
             : null;
 
     private static void ForgetCopyOrder(WorkerTick work, SubtaskId id, long taken)

@@ -7,18 +7,19 @@ namespace ActorOrchestrator.DataMigration.Workers;
 internal static class TableKeeping
 {
     /// <returns>Whether all are registered. Before that no DDL is spoken of: the master would count too few.</returns>
-    public static bool Register(WorkerTick work, ShardId shard, RunnerStatus runner)
+    public static bool Register(WorkerTick work, ShardId shard, ShardMode mode, RunnerStatus runner)
     {
-        // A table whose DDL is being settled gets its schema with the acknowledgement, in one transaction.
-        TableName? settling = runner.Ddl?.Table;
+        // An optimistic lock gets the new schema of a table with the acknowledgement, in one transaction.
+        TableName? settling = mode is ShardMode.Optimistic && runner.Ddl is { Operation: > 0 } ddl ? ddl.Table : null;
         var stored = work.Snapshot.Entries(work.Keys.ShardTables, shard.Task, shard.Source).ToDictionary(
             entry => new TableName(entry.Key.Schema, entry.Key.Table), entry => entry.Value.Value);
         (TableName Table, ShardTableRecord? Record)[] changes =
         [
             .. from table in runner.Tables
-               let record = new ShardTableRecord(table.Value.Target, table.Value.Schema)
+               let record = table.Value.ToRecord()
                let known = stored.GetValueOrDefault(table.Key)
-               where known is null || (!IsSame(known, record) && table.Key != settling)
+               where known is null
+                   || (!IsSame(known, record) && (table.Key != settling || known.IsOutside != record.IsOutside))
                select (table.Key, record),
             .. from table in stored.Keys
                where !runner.Tables.ContainsKey(table)
@@ -33,15 +34,22 @@ internal static class TableKeeping
                     _ => change.Record is { } record ? Patch.Set(record) : Patch.Delete)));
         }
 
-        ImmutableArray<TableName> targets =
-            [.. runner.Tables.Values.Select(table => table.Target).Distinct().Order()];
-        bool isMarked = work.Snapshot.Get(work.Keys.ShardSources, shard) is Lookup<ShardSourceRecord>.Found marker
-            && marker.Value.Tables == runner.Tables.Count && marker.Value.Targets.SequenceEqual(targets);
+        var marker = new ShardSourceRecord(runner.Tables.Count)
+        {
+            Targets =
+            [
+                .. runner.Tables.Values.Where(table => !table.IsOutside).Select(table => table.Target).Distinct().Order(),
+            ],
+            Ticket = runner.Ticket,
+            IsAsking = runner.IsAsking,
+            Outsiders = runner.Tables.Values.Count(table => table.IsOutside),
+            Remains = runner.Remains,
+        };
+        bool isMarked = work.Snapshot.ValueOf(work.Keys.ShardSources, shard) is { } told && IsSame(told, marker);
         if (changes.Length == 0 && !isMarked)
         {
-            var record = new ShardSourceRecord(runner.Tables.Count) { Targets = targets };
             work.Write(work.Working(shard, "registered")
-                .Mutate(work.Keys.ShardSources, shard, _ => Patch.Set(record)));
+                .Mutate(work.Keys.ShardSources, shard, _ => Patch.Set(marker)));
         }
 
         return changes.Length == 0 && isMarked;
@@ -55,7 +63,8 @@ internal static class TableKeeping
         int length = 0;
         for (int i = 0; i < changes.Length; i++)
         {
-            int next = changes[i].Record?.Schema.Length ?? 0;
+            ShardTableRecord? record = changes[i].Record;
+            int next = (record?.Schema.Length ?? 0) + (record?.LockSchema?.Length ?? 0) + (record?.Trail?.Length ?? 0);
             if (i > from && (i - from == Limits.TablesPerGroup || length + next > Limits.InfoLength))
             {
                 yield return changes[from..i];
@@ -75,5 +84,10 @@ internal static class TableKeeping
         new(shard.Task, shard.Source, table.Schema, table.Table);
 
     private static bool IsSame(ShardTableRecord one, ShardTableRecord other) =>
-        one.Target == other.Target && one.Schema.Equals(other.Schema, StringComparison.Ordinal);
+        (one.Target, one.Schema, one.LockSchema, one.Trail, one.IsOutside, one.IsBlank)
+        == (other.Target, other.Schema, other.LockSchema, other.Trail, other.IsOutside, other.IsBlank);
+
+    private static bool IsSame(ShardSourceRecord one, ShardSourceRecord other) =>
+        (one.Tables, one.Ticket, one.IsAsking, one.Outsiders) == (other.Tables, other.Ticket, other.IsAsking, other.Outsiders)
+        && one.Targets.SequenceEqual(other.Targets) && one.Remains.SequenceEqual(other.Remains);
 }

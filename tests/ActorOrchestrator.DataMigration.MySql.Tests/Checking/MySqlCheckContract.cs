@@ -52,7 +52,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData($"{Table}`no``key` (v INT UNIQUE)", "", "W4811")]
     [InlineData($"{Child} ON DELETE CASCADE)", "", "")]
     [InlineData($"{Child})", Sharded, "W4812")]
-    [InlineData($"{Child} ON DELETE CASCADE)", Sharded, "E4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", Sharded, "")]
     [InlineData($"{Child} ON DELETE CASCADE)", $"{Sharded}\nignore-checking-items: [foreign_key_cascade]", "W4812")]
     [InlineData($"{Table}t2 LIKE a_b.t1", "", "W4813")]
     [InlineData(Wider, "shard-mode: pessimistic", "E4813")]

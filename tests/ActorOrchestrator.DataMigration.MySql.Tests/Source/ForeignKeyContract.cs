@@ -112,15 +112,6 @@ public sealed class ForeignKeyContract(SourceServers servers)
         await subtask.AssertEqualAsync(Rows);
     }
 
-    [Fact]
-    public async Task Shards_cannot_keep_a_cascade_and_are_told_what_to_do()
-    {
-        await using Subtask subtask = await Subtask.OnAsync(servers, Family);
-        subtask.Config = subtask.Config with { ShardMode = ShardMode.Pessimistic };
-
-        await subtask.FailsAsync("AO-SRC-4617", "a task without shard-mode");
-    }
-
     private static string Change(Random random)
     {
         (int one, int other) = (random.Next(30), random.Next(30));

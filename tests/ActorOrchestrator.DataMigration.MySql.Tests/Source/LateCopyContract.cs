@@ -37,6 +37,22 @@ public sealed class LateCopyContract(SourceServers servers)
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_table_that_is_granted_later_is_copied(bool isWritten)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        await subtask.UseAccountAsync("RELOAD, REPLICATION SLAVE, REPLICATION CLIENT");
+        await subtask.WriteAsync($"GRANT SELECT ON u TO {subtask.Name}");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync($"GRANT SELECT ON t TO {subtask.Name}; {(isWritten ? "INSERT t VALUES (7, 0)" : "DO 0")}");
+        subtask.Time.Leap(TimeSpan.FromMinutes(isWritten ? 0 : 1));
+
+        await subtask.AssertEqualAsync();
+    }
+
+    [Theory]
     [InlineData("DELETE FROM t WHERE id = 5; INSERT t VALUES (-1, 0)", "DO 0", "AO-WRK-4237")]
     [InlineData("DROP TABLE t", "DO 0", "AO-TGT-4713")]
     [InlineData("DO 0", "ALTER TABLE t ADD w INT DEFAULT 3", "AO-SRC-4613")]

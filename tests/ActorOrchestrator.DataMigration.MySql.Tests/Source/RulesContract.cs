@@ -121,7 +121,7 @@ public sealed class RulesContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task A_shard_can_be_renamed_within_its_route_and_not_out_of_it()
+    public async Task A_shard_can_be_renamed_within_its_route_and_is_copied_when_it_leaves_it()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, $"{Table}; RENAME TABLE t TO t_1");
         subtask.Config = subtask.Config with
@@ -135,7 +135,8 @@ public sealed class RulesContract(SourceServers servers)
         await ExpectAsync(subtask, "1,7 2,2");
         await subtask.WriteAsync("RENAME TABLE t_2 TO other");
 
-        await subtask.FailsAsync("AO-DDL-5011", "cannot be renamed");
+        await subtask.AssertEqualAsync("SELECT * FROM other ORDER BY 1");
+        Assert.Contains("`t_2` was renamed", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
     }
 
     [Theory]

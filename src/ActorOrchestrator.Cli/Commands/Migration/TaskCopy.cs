@@ -34,7 +34,8 @@ internal sealed class TaskCopy : ChangeVerb
     protected override async Task InspectAsync(Call call, MigrationStore store, CancellationToken stop)
     {
         string name = call.Arguments.GetRequiredValue(_task);
-        if ((await store.LookAsync(stop)).Task(name).Subtasks.Any(
+        MigrationPicture picture = await store.LookAsync(stop);
+        if (picture.Task(name).Subtasks.Any(
             one => one is { Stage: Stage.Finished }
                 or { Config: { IsBetweenServers: false } or { Mode: TaskMode.Dump } }))
         {
@@ -45,8 +46,20 @@ internal sealed class TaskCopy : ChangeVerb
         }
 
         await using ConnectedTask task = await store.ConnectAsync(name, stop);
+
+        // A merged table can outlive all its shards.
+        HashSet<TableName> kept =
+        [
+            .. from source in picture.View.Snapshot.Entries(picture.View.Keys.ShardSources, name)
+               from remains in source.Value.Value.Remains
+               select remains.Target,
+        ];
         SortedSet<TableName> tables =
-            [.. call.Arguments.GetRequiredValue(_tables).Select(Names.TableOf).Select(task.Find)];
+        [
+            .. call.Arguments.GetRequiredValue(_tables).Select(Names.TableOf)
+                .Select(table => kept.Contains(table) ? table : task.Find(table)),
+        ];
+        bool merges = task.View.Subtasks.All(one => one.Config.HasMembership);
         foreach ((TableName dependent, string why) in await CopySelection.DependentsAsync(task.Servers, tables, stop))
         {
             call.Progress($"{dependent} has to be copied too: {why}.");
@@ -55,8 +68,11 @@ internal sealed class TaskCopy : ChangeVerb
 
         foreach (TableName table in tables)
         {
-            bool isMerged = task.Servers.Tables[table].DistinctBy(shard => shard.Source).Skip(1).Any();
-            if ((isMerged ? "several sources write to it" : task.WhyShared(table)) is { } why)
+            bool isUncoordinated = !merges && task.Servers.Tables[table].DistinctBy(shard => shard.Source).Skip(1).Any();
+            string? why = isUncoordinated
+                ? "several sources write to it, and the task has no shard-mode"
+                : task.WhyShared(table);
+            if (why is not null)
             {
                 throw new CliException(
                     "AO-CHK-4835",
@@ -65,26 +81,35 @@ internal sealed class TaskCopy : ChangeVerb
             }
         }
 
-        _changes =
-        [
-            .. from table in tables
-               group table by task.Servers.Tables[table].First().Source into own
-               let source = own.Key.Config.Source
-               let shards = own.SelectMany(table => task.Servers.Tables[table]).Select(shard => shard.Name)
-               select new Change(
-                   new MigrationCommand.CopyTables(name, source, [.. shards]),
-                   $"content of {string.Join(", ", own)} in the target",
-                   $"is deleted, and copied again from {source}")
-               {
-                   Asks = true,
-                   WaitsFor = later => later.View.Snapshot.ValueOf(
-                       later.View.Keys.CopyOrders, new(source, name)) is null
-                       ? TaskGoals.Missing(later.Task(name), TaskGoal.Loaded)
-                       : $"On {source} the copy is requested, and the task has not started it yet.",
-               },
-        ];
+        _changes = merges ? [.. FromAllShards(task, tables)] : [.. FromOwnSources(task, tables)];
     }
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call) => _changes;
+
+    private static IEnumerable<Change> FromOwnSources(ConnectedTask task, SortedSet<TableName> tables) =>
+        from table in tables
+        group table by task.Servers.Tables[table].First().Source into own
+        let source = own.Key.Config.Source
+        let shards = own.SelectMany(table => task.Servers.Tables[table]).Select(shard => shard.Name)
+        select ChangeOf(new(task.View.Name, source, [.. shards]), own, $"is deleted, and copied again from {source}");
+
+    // Each source gets the order, because one that has stopped at an error starts again only for its own.
+    private static IEnumerable<Change> FromAllShards(ConnectedTask task, SortedSet<TableName> tables) =>
+        from subtask in task.View.Subtasks
+        let source = subtask.Config.Source
+        select ChangeOf(
+            new(task.View.Name, source, []) { Targets = [.. tables] },
+            tables,
+            $"is deleted, and copied again from {source} with all other shards; a table without shards is dropped");
+
+    private static Change ChangeOf(MigrationCommand.CopyTables order, IEnumerable<TableName> tables, string effect) =>
+        new(order, $"content of {string.Join(", ", tables)} in the target", effect)
+        {
+            Asks = true,
+            WaitsFor = later => later.View.Snapshot.ValueOf(
+                later.View.Keys.CopyOrders, new(order.Source, order.Task)) is null
+                ? TaskGoals.Missing(later.Task(order.Task), TaskGoal.Loaded)
+                : $"On {order.Source} the copy is requested, and the task has not started it yet.",
+        };
 }

@@ -52,7 +52,12 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             }
 
             ProtectMeta(step);
-            string name = $"'ao:{SqlText.Digest($"{step.Target}".ToUpperInvariant())}'";
+            if (context.Config.ShardMode is not ShardMode.None && step.ForeignKeyNames().ToArray() is [_, ..] keys)
+            {
+                await TakeKeyNamesAsync(session, step.Target, keys, batch.Follows, stop).ConfigureAwait(false);
+            }
+
+            string name = LockNameOf(step.Target);
             await LockAsync(session, step.Target, name, stop).ConfigureAwait(false);
             try
             {
@@ -74,6 +79,8 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         await _log.PruneAsync(session, stop).ConfigureAwait(false);
         return closing;
     }
+
+    private static string LockNameOf(TableName table) => $"'ao:{SqlText.Digest($"{table}".ToUpperInvariant())}'";
 
     private static async Task LockAsync(TargetSession session, TableName table, string name, CancellationToken stop)
     {
@@ -126,6 +133,36 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         var at = LogPosition.Parse(step.Position);
         string place = at.Transaction > 0 ? $"{at.Transaction}.{at.Step}" : step.Position;
         return SqlText.Digest([store.Id, $"{store.Life}", place, $"{step.Target}", .. step.Sql]);
+    }
+
+    private async Task TakeKeyNamesAsync(
+        TargetSession session, TableName target, string[] names, long follows, CancellationToken stop)
+    {
+        ILookup<TableName, string> taken =
+            await ForeignKeyNames.FindTakenAsync(session, store.Tables, target, names, stop).ConfigureAwait(false);
+        foreach (IGrouping<TableName, string> other in taken)
+        {
+            await RenameAsync(other.Key, other.Select(name => (name, ForeignKeyNames.SubstituteOf(other.Key, name))))
+                .ConfigureAwait(false);
+        }
+
+        await RenameAsync(target, names.Select(name => (ForeignKeyNames.SubstituteOf(target, name), name)))
+            .ConfigureAwait(false);
+
+        async Task RenameAsync(TableName table, IEnumerable<(string From, string To)> changes)
+        {
+            await LockAsync(session, table, LockNameOf(table), stop).ConfigureAwait(false);
+            string? shown = await ShowCreateAsync(session, table, stop).ConfigureAwait(false);
+            if (shown is not null && ForeignKeyNames.RenameSql(table, shown, changes) is { } sql)
+            {
+                // The new names must not be taken for the effect of an interrupted DDL.
+                await _log.SettleAsync(session, table, shown, stop).ConfigureAwait(false);
+                await store.HoldAsync(session, follows, stop).ConfigureAwait(false);
+                await session.QueryWithoutLimitAsync($"COMMIT;{sql}", stop).ConfigureAwait(false);
+            }
+
+            await session.ExecuteAsync($"DO RELEASE_LOCK({LockNameOf(table)})", stop).ConfigureAwait(false);
+        }
     }
 
     private void ProtectMeta(DdlStep step)

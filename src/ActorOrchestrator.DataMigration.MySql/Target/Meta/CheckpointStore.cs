@@ -11,10 +11,12 @@ internal sealed class CheckpointStore(ConnectorContext context)
     public MetaTables Tables { get; } = new(context.MetaSchema);
 
     /// <summary>The subtask's key in the meta tables, as SQL.</summary>
-    public string Id { get; } = $"'{SqlText.Digest(context.Task, context.Source)}'";
+    public string Id => field ??= IdOf(context.Source);
 
     /// <summary>Grows whenever the task starts afresh. Known after the claim.</summary>
     public long Life { get; private set; }
+
+    public string IdOf(string source) => $"'{SqlText.Digest(context.Task, source)}'";
 
     /// <summary>Announces this epoch in a row that no transaction holds, so that a frozen worker cannot delay it.
     /// </summary>

@@ -41,6 +41,7 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
             Validates = Validates(findings),
             AllowCascades = CheckItems.Ignored(task).Contains(CheckItems.Cascades),
             AutoRecopy = _task.Flag("auto-recopy", findings),
+            FollowShards = _task.Flag("follow-shards", findings),
             OnlineDdl = _task.Flag("online-ddl", findings) || _task.IsSet("online-ddl-scheme"),
             ShadowTableRules = TableRules("shadow-table-rules", findings),
             TrashTableRules = TableRules("trash-table-rules", findings),

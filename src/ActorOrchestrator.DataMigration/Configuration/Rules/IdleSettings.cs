@@ -48,9 +48,9 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
     private string? OfTask(KeptFields fields, string name) => name switch
     {
         "timezone" => "TIMESTAMP values are moved, and compared by expression filters, in UTC",
-        "auto-recopy" when !readsServer || task.TargetDatabase.Server is null =>
+        "auto-recopy" or "follow-shards" when !readsServer || task.TargetDatabase.Server is null =>
             "tables are copied again only between database servers",
-        "auto-recopy" when task.ShardMode is not ShardMode.None => "a task with shard-mode never empties a table",
+        "follow-shards" when task.ShardMode is ShardMode.None => "the task has no shard-mode",
         "remove-meta" => "it is an option of ao task start",
         "enable-heartbeat" or "heartbeat-update-interval" or "heartbeat-report-interval" =>
             "the delay is measured without a heartbeat table",

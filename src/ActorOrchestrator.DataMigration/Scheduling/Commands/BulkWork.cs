@@ -94,6 +94,9 @@ internal sealed class BulkWork(MasterTick tick, SchedulerView view, int number =
                     Generation = task.Generation + 1,
                     State = TaskState.Adding,
                     Sources = [.. task.Sources.Union(sources, StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+                    LateSources = task.Sources.IsEmpty
+                        ? null
+                        : [.. sources.Union(task.LateSources ?? [], StringComparer.Ordinal)],
                 });
             }),
             MigrationCommand.StopTask stop => group.Mutate(tick.Keys.Tasks, stop.Task, old =>

@@ -107,10 +107,14 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
                 tick.Group($"copy/{command.Task}/{command.Source}").Mutate(
                     tick.Keys.CopyOrders,
                     new SubtaskId(command.Source, command.Task),
-                    old => Patch.Set(
-                        new CopyOrderRecord { Tables = [.. old.OrElse(new()).Tables.Union(command.Tables)] })),
+                    old => Patch.Set(new CopyOrderRecord
+                    {
+                        Tables = [.. old.OrElse(new()).Tables.Union(command.Tables)],
+                        Targets = [.. old.OrElse(new()).Targets.Union(command.Targets)],
+                    })),
                 $"task:{command.Task}",
-                $"An operator asked for a new copy of {AddedTables.List(command.Tables)} on {command.Source}."));
+                $"An operator asked for a new copy of {AddedTables.List([.. command.Tables, .. command.Targets])} on "
+                + $"{command.Source}."));
 
     private static PatchResult<StatementRecord> Replaced(
         Lookup<StatementRecord> old, MigrationCommand.ReplaceStatement command)

@@ -50,6 +50,7 @@ internal sealed class LockReader(DmKeys keys, Snapshot snapshot, SchemaShelf sch
                     Operations = bare.Operations.RemoveRange(bare.Gone).ToImmutableSortedDictionary(
                         entry => entry.Key, entry => entry.Value.Value, TableOrder.Instance),
                     Dropped = dropped,
+                    TrailOf = table => new DdlTrail(snapshot.ValueOf(keys.ShardTables, table)?.Trail),
                 },
             };
         }
@@ -71,7 +72,7 @@ internal sealed class LockReader(DmKeys keys, Snapshot snapshot, SchemaShelf sch
         return told is { Value.Schema: { Length: > 0 } accepted } && !isOver
             ? new LockTable(
                 schemas.Read(accepted), told.Value.Conflict is "" ? null : schemas.Read(told.Value.Conflict))
-            : published is not null ? new LockTable(schemas.Read(published.Value.Schema))
+            : published is not null ? new LockTable(schemas.Read(published.Value.LockSchema ?? published.Value.Schema))
             : reading.Infos.GetValueOrDefault(table) is { Value.Before: { Length: > 0 } before }
             ? new LockTable(schemas.Read(before))
             : null;

@@ -26,6 +26,12 @@ internal sealed record LockReading(OptimistLock Lock, OptimistTask Task)
            select info.Key,
     ];
 
+    /// <summary>Whether a DDL is about to be judged or carried out.</summary>
+    public bool IsChanging => !Pending.IsEmpty || Operations.Values.Any(told => told.Value is
+    {
+        Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked or ConflictStage.Resolved,
+    });
+
     /// <summary>Whether a table has said something later than it was told something.</summary>
     public bool IsPending(ShardTableId table) =>
         Infos.TryGetValue(table, out Lookup<OptimistInfo>.Found? info)

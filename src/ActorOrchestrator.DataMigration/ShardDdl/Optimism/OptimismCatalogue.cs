@@ -23,9 +23,9 @@ internal static class OptimismCatalogue
         new(
             "AO-DDL-5105",
             "A column cannot be added.",
-            "It was dropped, but not in all tables yet; or other tables have it with a different length.",
-            "Drop it in the other tables, or use the same length: then the DDL continues automatically. Or resolve it "
-            + "with `ao dm lock unlock`."),
+            "It was dropped, but not in all tables yet.",
+            "Drop it in the other tables: then the DDL continues automatically. Or resolve it with "
+            + "`ao dm lock unlock`."),
         new(
             "AO-DDL-5106",
             "There is nothing to unlock.",

@@ -1,10 +1,15 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 
 /// <content>What is compared when DDLs are judged.</content>
 internal sealed partial record OptimistLock
 {
+    private bool HaveAllArrived => IsSettled(Wanted())
+        && !Tables.Where(table => table.Value.Conflict is not null).Select(table => table.Key).DistinctBy(TrailOf)
+            .Any(HasLaggard);
+
     private static bool IsAtLeast(TableSchema left, TableSchema right) => Order(left, right) is >= 0;
 
     /// <summary>Whether schemas have what the tables in conflict want, and none of them the form before it.</summary>
@@ -35,25 +40,25 @@ internal sealed partial record OptimistLock
     private TableSchema[] Conflicts() =>
         [.. Tables.Values.Select(table => table.Conflict).OfType<TableSchema>().Distinct()];
 
-    /// <summary>What a DDL that was accepted does to columns, here and downstream.</summary>
-    private ColumnChange Look(ShardTableId table, TableSchema before, TableSchema after)
-    {
-        ColumnSchema[] added = [.. after.Columns.Where(column => before.Column(column.Name) is null)];
-        ColumnSchema[] dropped = [.. before.Columns.Where(column => after.Column(column.Name) is null)];
-        if (added.Length + dropped.Length is not 1
-            || SchemaLattice.Join(With(table, new LockTable(before)).Accepted()).Schema is not { } old
-            || SchemaLattice.Join(With(table, new LockTable(after)).Accepted()).Schema is not { } joined)
-        {
-            return default;
-        }
+    private TableSchema[] AcceptedOfOthers(ShardTableId table) =>
+        [.. Tables.Where(other => other.Key != table).Select(other => other.Value.Schema).Distinct()];
 
-        return Order(old, joined) switch
-        {
-            <= 0 when added is [{ } column] =>
-                new ColumnChange(column, old.Column(column.Name), joined.Column(column.Name)),
-            >= 0 when dropped is [{ } column] => new ColumnChange(Dropped: column.Name),
-            _ => default,
-        };
+    /// <summary>Whether a table's rows would get other values than in its source, because the target has the result of
+    /// its statements already: a column under its new name, or one that was filled at another time.</summary>
+    private static bool LosesValues(AlterTable?[] parts, TableSchema before, TableSchema[] others) =>
+        others is not [] && (ShardDdls.RenamedColumns(parts, before).Any() || parts.Any(part =>
+            part is AddColumn { Definition.Column: var column } && before.Column(column.Name) is null
+            && DdlPlan.HasUnloggedValues(column, before, isSpread: true)
+            && others.Any(other => other.Column(column.Name) is not null)));
+
+    /// <summary>Whether another table is still at a definition that this one has had. Its columns can have the names
+    /// that this one wants by chance, such as before <c>DROP b, RENAME a TO b</c>.</summary>
+    private bool HasLaggard(ShardTableId table)
+    {
+        var own = new ShardVersion(Tables[table].Schema, TrailOf(table));
+        return own.Trail.Text is not null && Tables.Where(other => other.Value.Conflict is null)
+            .Select(other => new ShardVersion(other.Value.Schema, TrailOf(other.Key))).Distinct()
+            .Any(other => other.IsBehind(own));
     }
 
     private string Contradiction(ShardTableId table, string ddl, TableSchema after)
@@ -82,41 +87,4 @@ internal sealed partial record OptimistLock
 
     // Names in a message; the listing of locks has all.
     private const int Named = 3;
-}
-
-/// <summary>What a DDL does to columns.</summary>
-/// <param name="Added">Null for none.</param>
-/// <param name="Old">The added column as others have it.</param>
-/// <param name="Joined">The added column as it is downstream afterwards.</param>
-/// <param name="Dropped">Null for none.</param>
-internal readonly record struct ColumnChange(
-    ColumnSchema? Added = null, ColumnSchema? Old = null, ColumnSchema? Joined = null, string? Dropped = null)
-{
-    /// <summary>Why the column cannot be added; null if it can.</summary>
-    /// <param name="dropped">Columns that the same list of DDLs has dropped.</param>
-    /// <param name="pending">Columns that are not dropped everywhere.</param>
-    /// <param name="id">The lock.</param>
-    /// <param name="table">Whose DDL it is.</param>
-    public string? WhyNot(
-        ImmutableArray<string> dropped, ImmutableDictionary<DroppedColumnId, DropState> pending, LockId id,
-        ShardTableId table)
-    {
-        if (Added is not { } column)
-        {
-            return null;
-        }
-
-        ColumnType? other = new[] { Old, Joined }.Select(one => one?.Type)
-            .FirstOrDefault(type => type is not null && Length(type) != Length(column.Type));
-        return other is not null
-            ? $"other tables have {Quoted.Write(column.Name)} as {other}, which has a different length. Use the same "
-                + "length."
-            : dropped.Contains(column.Name, StringComparer.Ordinal)
-                || pending.ContainsKey(id.Column(column.Name, table))
-            ? $"{Quoted.Write(column.Name)} was dropped here, but not yet in all tables and in the target. Drop it in "
-                + "the other tables, or use another name."
-            : null;
-    }
-
-    private static (long Length, int Decimals) Length(ColumnType type) => (type.Length, type.Decimals);
 }

@@ -30,6 +30,7 @@ internal sealed partial record OptimistLock
         TableSchema accepted = now.Tables[table].Schema;
         TableSchema? reached = Order(change.Before!, accepted) is 0 ? null : accepted;
         TableSchema before = change.Before!;
+        List<(string Own, string Executed)> statements = [];
         foreach ((ImmutableArray<string> ddls, TableSchema after) in change.Steps)
         {
             Step step = now.Take(table, before, after, reached);
@@ -51,22 +52,65 @@ internal sealed partial record OptimistLock
                     .Told(table, told with { Stage = step.Stage, Message = now.Laggards(table, ddls[0]) });
             }
 
-            ColumnChange columns = now.Look(table, before, after);
-            if (columns.WhyNot(told.Columns, Dropped, Id, table) is { } reason)
+            AlterTable?[] parts = [.. ddls.Select(ShardDdls.Read)];
+            if (parts is [AddColumn { Column: var added }] && before.Column(added) is null
+                && (told.Columns.Contains(added, StringComparer.Ordinal) || Dropped.ContainsKey(Id.Column(added, table))))
             {
-                return begun.Told(table, Say(ConflictStage.Error, $"AO-DDL-5105  {ddls[0]}: {reason}"));
+                return begun.Told(table, Say(
+                    ConflictStage.Error,
+                    $"AO-DDL-5105  {ddls[0]}: {Quoted.Write(added)} was dropped here, but not yet in all tables and in "
+                    + "the target. Drop it in the other tables, or use another name."));
+            }
+
+            TableSchema[] others = now.AcceptedOfOthers(table);
+            if (step.Effect is StepEffect.Difference && !change.IsEmpty && LosesValues(parts, before, others))
+            {
+                OptimistOperation refusal = Say(
+                    ConflictStage.Error, $"AO-DDL-5154  {ddls[0]} cannot be applied to the rows of one shard alone.");
+                return begun.Told(table, refusal with { NeedsCopy = true });
             }
 
             if (step.IsDoneElsewhere)
             {
-                told = told with { Ddls = told.Ddls.RemoveRange(change.PassedBy(after), StringComparer.Ordinal) };
+                HashSet<string> outdated = [.. change.PassedBy(after)];
+                statements.RemoveAll(statement => outdated.Contains(statement.Own));
             }
 
-            told = Add(told, ddls, step.IsExecuted, columns.Dropped);
+            (string Own, string Executed)[] own = [.. StatementsOf(step, ddls, others, before, after)];
+            statements.AddRange(own);
+            if (parts is [DropColumn { Column: var dropped }] && before.Column(dropped) is not null)
+            {
+                bool isGone = own is not [] || Array.TrueForAll(others, other => other.Column(dropped) is null);
+                told = told with
+                {
+                    Columns = told.Columns.Add(dropped),
+                    ColumnsGone = isGone ? told.ColumnsGone.Add(dropped) : told.ColumnsGone,
+                };
+            }
+
             before = after;
         }
 
+        told = told with { Ddls = [.. statements.Select(statement => statement.Executed)] };
         return now.Told(table, told).WithDrops(table, told.Columns);
+    }
+
+    private IEnumerable<(string Own, string Executed)> StatementsOf(
+        Step step, ImmutableArray<string> ddls, TableSchema[] others, TableSchema before, TableSchema after)
+    {
+        if (step.Effect is StepEffect.Own || others is [])
+        {
+            return step.Effect is StepEffect.None ? [] : ddls.Select(ddl => (ddl, ddl));
+        }
+
+        static bool Renames(string ddl) => ShardDdls.Renames(ShardDdls.Read(ddl));
+        if (step.Effect is StepEffect.None || (step.IsDoneElsewhere && ddls.Any(Renames)))
+        {
+            return [];
+        }
+
+        var difference = new JoinDifference(Id.Target, others, before, after);
+        return ddls.Where(ddl => !Renames(ddl)).SelectMany(difference.Of, (ddl, executed) => (ddl, executed));
     }
 
     /// <summary>Marks columns as dropped by a table. One that is marked already keeps its mark.</summary>
@@ -79,7 +123,7 @@ internal sealed partial record OptimistLock
 
     /// <summary>Frees tables that wait for something that has happened (O10): all that others still had to do was done,
     /// or they have left.</summary>
-    public OptimistLock Settle() => HasConflicts && IsSettled(Wanted()) ? Redirected(null) : this;
+    public OptimistLock Settle() => HasConflicts && HaveAllArrived ? Redirected(null) : this;
 
     /// <summary>Lets a table go on by order of an operator.</summary>
     /// <param name="table">Which.</param>
@@ -91,14 +135,6 @@ internal sealed partial record OptimistLock
 
     private bool HasConflicts => Tables.Values.Any(table => table.Conflict is not null);
 
-    private static OptimistOperation Add(
-        OptimistOperation told, ImmutableArray<string> ddls, bool isExecuted, string? dropped) => told with
-        {
-            Ddls = isExecuted ? told.Ddls.AddRange(ddls) : told.Ddls,
-            Columns = dropped is null ? told.Columns : told.Columns.Add(dropped),
-            ColumnsGone = dropped is null || !isExecuted ? told.ColumnsGone : told.ColumnsGone.Add(dropped),
-        };
-
     private OptimistOperation Say(ConflictStage stage, string message) => new(Id.Target, stage, message);
 
     /// <summary>Judges one DDL.</summary>
@@ -106,15 +142,12 @@ internal sealed partial record OptimistLock
     {
         // Each DDL is judged anew: what the table wanted before does not count any more.
         OptimistLock old = With(table, new LockTable(before));
-        if (Order(before, after) is { } growth)
+        if (Order(before, after) is not null)
         {
             OptimistLock next = With(table, new LockTable(after));
-            if (SchemaLattice.Join(next.Accepted()).Schema is { } joined)
+            if (SchemaLattice.Join(next.Accepted()).Schema is not null)
             {
-                return next.HasConflicts && next.IsSettled(next.Wanted())
-                    ? new Step(next.Redirected(table), IsExecuted: true)
-                    : new Step(next, IsDue(SchemaLattice.Join(old.Accepted()).Schema, joined, growth, after)
-                        && !IsNarrowing(before, after, joined));
+                return new Step(next, StepEffect.Difference);
             }
         }
 
@@ -125,20 +158,28 @@ internal sealed partial record OptimistLock
             ? [.. old.DoneElsewhere(table, before, after)
                 .Where(other => Operations.GetValueOrDefault(other)?.Executor.Is(table.Name) is not true)]
             : [.. Operations.Keys.Where(other => other.Name.Is(executor))];
-        if (isHere || !others.IsEmpty)
+        OptimistLock torn = With(table, new LockTable(before, after));
+        if (isHere || (!others.IsEmpty && !torn.HasLaggard(table)))
         {
-            return Follow(table, before, after, others);
+            return Follow(table, before, after, others, executor is "" ? StepEffect.Difference : StepEffect.None);
         }
 
-        OptimistLock torn = With(table, new LockTable(before, after));
-        return !torn.IsSettled(torn.Conflicts()) ? new Step(torn, IsExecuted: false, ConflictStage.Detected)
-            : torn.IsSettled(torn.Wanted()) ? new Step(torn.Redirected(table), IsExecuted: true)
-            : new Step(torn, IsExecuted: false, ConflictStage.SkipAndWaitForRedirect);
+        if (!torn.IsSettled(torn.Conflicts()))
+        {
+            return new Step(torn, StepEffect.None, ConflictStage.Detected);
+        }
+
+        return torn.HaveAllArrived
+            ? new Step(torn.Redirected(table), StepEffect.Own)
+            : new Step(torn, StepEffect.None, ConflictStage.SkipAndWaitForRedirect);
     }
 
     /// <summary>Lets a table get past a DDL that others have been at. Such a DDL is executed once: a second RENAME
     /// could meet a new column of the old name.</summary>
-    private Step Follow(ShardTableId table, TableSchema before, TableSchema after, ImmutableArray<ShardTableId> others)
+    /// <param name="ifDone">What is left to do if one of them is past it.</param>
+    private Step Follow(
+        ShardTableId table, TableSchema before, TableSchema after, ImmutableArray<ShardTableId> others,
+        StepEffect ifDone)
     {
         OptimistLock next = With(table, new LockTable(after));
         ConflictStage[] stages =
@@ -150,9 +191,9 @@ internal sealed partial record OptimistLock
                    : told.Stage is ConflictStage.Resolved || !HasForm(Tables[other].Schema, before, after) ? told.Stage
                    : ConflictStage.None,
         ];
-        return stages.Contains(ConflictStage.None) ? new Step(next, IsExecuted: false) { IsDoneElsewhere = true }
-            : stages.Contains(ConflictStage.Resolved) ? new Step(next, IsExecuted: false, ConflictStage.Resolved)
-            : new Step(next, IsExecuted: true);
+        return stages.Contains(ConflictStage.None) ? new Step(next, ifDone) { IsDoneElsewhere = true }
+            : stages.Contains(ConflictStage.Resolved) ? new Step(next, StepEffect.None, ConflictStage.Resolved)
+            : new Step(next, StepEffect.Own);
     }
 
     /// <summary>A table that does not execute its DDLs after all leaves that to the first of those that they have just
@@ -171,17 +212,6 @@ internal sealed partial record OptimistLock
 
         return lockNow;
     }
-
-    /// <summary>Whether the downstream table changes with a DDL. What makes a table wider is always executed: somebody
-    /// else's may not have arrived there yet, and it does no harm twice.</summary>
-    private static bool IsDue(TableSchema? old, TableSchema joined, int growth, TableSchema after) =>
-        growth <= 0 || old is null || Order(old, joined) is not 0 || Order(after, old) is 0;
-
-    /// <summary>Whether a DDL would give a column less than another table has there already: MODIFY to INT where one
-    /// has BIGINT.</summary>
-    private static bool IsNarrowing(TableSchema before, TableSchema after, TableSchema joined) => before.Columns.Any(
-        column => after.Column(column.Name) is { } changed && !changed.Equals(column)
-            && joined.Column(column.Name) is { } needed && !needed.Equals(changed));
 
     /// <summary>Accepts what all tables want, and tells those that wait. The one that is being answered executes the
     /// DDL; if there is none, the first that waits does.</summary>
@@ -206,10 +236,21 @@ internal sealed partial record OptimistLock
     }
 
     /// <summary>What a DDL comes to. <see cref="ConflictStage.Resolved"/>: others are executing it.</summary>
-    private readonly record struct Step(
-        OptimistLock Lock, bool IsExecuted, ConflictStage Stage = ConflictStage.None)
+    private readonly record struct Step(OptimistLock Lock, StepEffect Effect, ConflictStage Stage = ConflictStage.None)
     {
         /// <summary>Whether others have executed the DDL, with all that stands before it in its list.</summary>
         public bool IsDoneElsewhere { get; init; }
+    }
+
+    /// <summary>What the target gets.</summary>
+    private enum StepEffect
+    {
+        None,
+
+        /// <summary>See <see cref="JoinDifference"/>.</summary>
+        Difference,
+
+        /// <summary>The table's own statements, which stand for those of all tables.</summary>
+        Own,
     }
 }

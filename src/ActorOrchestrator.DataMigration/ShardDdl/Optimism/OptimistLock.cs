@@ -20,6 +20,9 @@ internal sealed partial record OptimistLock(LockId Id)
     public ImmutableDictionary<DroppedColumnId, DropState> Dropped { get; init; } =
         ImmutableDictionary<DroppedColumnId, DropState>.Empty;
 
+    /// <summary>What each table has published.</summary>
+    public Func<ShardTableId, DdlTrail> TrailOf { get; init; } = static _ => default;
+
     /// <summary>What the downstream table becomes when all have what they want.</summary>
     public SchemaJoin Joined => SchemaLattice.Join(Wanted());
 

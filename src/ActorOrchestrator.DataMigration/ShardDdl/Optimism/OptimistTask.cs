@@ -19,7 +19,9 @@ internal sealed class OptimistTask
         _sources = record is null ? [] : record.Sources.ToHashSet(StringComparer.Ordinal);
         _registered = snapshot.Entries(keys.ShardSources, name).Select(entry => entry.Key.Source)
             .ToHashSet(StringComparer.Ordinal);
+        HashSet<ShardTableId> joining = OpenOrders.Joining(name, OpenOrders.Of(keys, snapshot, name));
         Tables = snapshot.Entries(keys.ShardTables, name)
+            .Where(table => !table.Value.Value.IsOutside || joining.Contains(table.Key))
             .ToLookup(table => table.Value.Value.Target, table => table.Key);
         _tables = [.. Tables.SelectMany(some => some)];
     }
@@ -37,8 +39,8 @@ internal sealed class OptimistTask
     /// <summary>By their targets.</summary>
     public ILookup<TableName, ShardTableId> Tables { get; }
 
-    /// <summary>Whether a table was dropped, or its source has left the task (O4). One that its source has not
-    /// registered yet may still come.</summary>
+    /// <summary>Whether a table was dropped or is outside, or its source has left the task (O4). One that its
+    /// source has not registered yet may still come.</summary>
     public bool IsGone(ShardTableId table) =>
         !_sources.Contains(table.Source) || (_registered.Contains(table.Source) && !_tables.Contains(table));
 }

@@ -12,6 +12,9 @@ internal sealed record ShardChange(
 {
     private readonly string? _flaw;
 
+    /// <inheritdoc cref="OptimistInfo.IsEmpty"/>
+    public bool IsEmpty { get; init; }
+
     /// <summary>Why it cannot be judged; null if it can.</summary>
     public string? Flaw
     {
@@ -65,7 +68,10 @@ internal sealed record ShardChange(
         {
             return new ShardChange(
                 info.Ddls, info.Before is null or "" ? null : schemas.Read(info.Before),
-                [.. info.After.Select(schemas.Read)], info.IgnoreConflict);
+                [.. info.After.Select(schemas.Read)], info.IgnoreConflict)
+            {
+                IsEmpty = info.IsEmpty,
+            };
         }
         catch (DdlException unreadable)
         {

@@ -16,9 +16,11 @@ internal sealed class PessimistTask
         _sources = record.Sources.ToHashSet(StringComparer.Ordinal);
         var targets = snapshot.Entries(keys.ShardSources, name)
             .ToDictionary(entry => entry.Key.Source, entry => entry.Value.Value.Targets, StringComparer.Ordinal);
+        Dictionary<string, MembershipRecord> orders = OpenOrders.Of(keys, snapshot, name);
         _registered = (from source in _sources
                        where targets.ContainsKey(source)
-                       from target in targets[source].Distinct()
+                       let joins = orders.GetValueOrDefault(source)?.Orders.Where(order => order.Table is not null)
+                       from target in targets[source].Union(joins?.Select(order => order.Target) ?? [])
                        select (source, target)).ToLookup(pair => pair.target, pair => pair.source);
         _unregistered = [.. _sources.Where(source => !targets.ContainsKey(source))];
     }

@@ -19,6 +19,8 @@ internal sealed class LoggedDdl(WrittenDdl written, LogPosition position)
 
     public bool IsUnreadable => ReadableParts().IsEmpty && _flaw is not null;
 
+    public bool ChangesUnloggedRows => IsUnreadable && _flaw!.ChangesUnloggedRows;
+
     /// <summary>An error that an operator ends by replacing or skipping a statement.</summary>
     public static RunnerException Refused(string code, string reason, string position, Exception? cause = null) => new(
         code,

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Copying;
 internal static class AutoRecopy
 {
     public const int MaxPerDay = 3;
+    public const string Filtered = "its rows are filtered, so a new copy would have other rows than the target has now";
 
     private static readonly long DayMilliseconds = (long)TimeSpan.FromDays(1).TotalMilliseconds;
 
@@ -39,6 +40,12 @@ internal static class AutoRecopy
         {
             named = [redefined];
         }
+        else if (state.Wait is { } wait && failure.Statement.Is(wait.Position)
+            && (LacksRows(failure) || failure.Code is Schemas.DdlStep.MisfitCode))
+        {
+            // A merged table may be further than the shard whose statement it is to take.
+            named = [wait.Table];
+        }
         else if (ddl is not null && failure.Statement.Is($"{ddl.End}") && LacksRows(failure))
         {
             named = new WrittenDdl(ddl.Sql, ddl.Schema, ddl.Session).Head().Tables.Select(name => (TableName)name);
@@ -54,10 +61,9 @@ internal static class AutoRecopy
     /// <summary>Why a table must not be emptied without an operator; null if it may.</summary>
     public static string? WhyNot(SubtaskConfig config, TableName name, SyncTable table, long now)
     {
-        if (FilteredRows.SkipsWrites(config, name) || FilteredRows.SkipsDeletes(config, name)
-            || config.Settings.Where is not null)
+        if (FilteredRows.MayDifferFromCopy(config, name))
         {
-            return "its rows are filtered, so a new copy would have other rows than the target has now";
+            return Filtered;
         }
 
         if (config.Settings.OnDuplicate is not DuplicateRows.Error && !table.IsOwn)
@@ -73,9 +79,14 @@ internal static class AutoRecopy
     /// <summary>Has a table emptied and copied, as an operator's order does, and counts that.</summary>
     public static SyncState Start(SyncState state, TableName name, SubtaskSettings settings, long now)
     {
-        SyncTable counted = state.Tables[name] with { RecopiedAt = [.. RecentCopies(state.Tables[name], now), now] };
         var pending = new PendingCopy { IsLate = CopyRules.IsLate(state), IsOrdered = true, IsBegun = true };
-        return CopyRules.Start(state with { Tables = state.Tables.SetItem(name, counted) }, name, pending, settings);
+        return CopyRules.Start(Count(state, name, now), name, pending, settings);
+    }
+
+    public static SyncState Count(SyncState state, TableName name, long now)
+    {
+        SyncTable counted = state.Tables[name] with { RecopiedAt = [.. RecentCopies(state.Tables[name], now), now] };
+        return state with { Tables = state.Tables.SetItem(name, counted) };
     }
 
     /// <summary>Whether the statement has given the source rows or values that the binlog does not have.</summary>

@@ -8,6 +8,16 @@ internal static class CopyRules
     public static IEnumerable<KeyValuePair<TableName, SyncTable>> PendingOf(SyncState state) =>
         state.Tables.Where(table => table.Value is { Pending: not null, IsDropped: false });
 
+    /// <summary>The pending tables, without those that are outside and those that their cascades reach.</summary>
+    public static Dictionary<TableName, TableSchema> Loadable(SyncState state)
+    {
+        var pending = PendingOf(state).ToDictionary(one => one.Key, one => one.Value.Schema);
+        TableName[] outside = [.. pending.Keys.Where(name => state.Tables[name].IsOutside)];
+        IEnumerable<TableName> children = CopyDependents.Of(outside, pending, hasKeys: false).Select(one => one.Table);
+        outside.Concat(children).ToList().ForEach(name => pending.Remove(name));
+        return pending;
+    }
+
     /// <summary>Whether the first copy is behind it.</summary>
     public static bool IsLate(SyncState state) => PendingOf(state).All(table => table.Value.Pending!.IsLate);
 
@@ -77,7 +87,8 @@ internal static class CopyRules
             Unit = SyncUnit.CatchUp,
             Uncopied = state.Uncopied.Remove(name),
             Tables = state.Tables.SetItem(
-                name, state.Tables[name] with { Pending = pending, IsComplete = settings.Where is null }),
+                name,
+                state.Tables[name] with { Pending = pending, IsComplete = settings.Where is null, IsBlank = false }),
         };
 
     /// <summary>A new key may have the name and type of the old one, and other values.</summary>

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.ShardDdl;
 
 namespace ActorOrchestrator.DataMigration.Workers.Reporting;
@@ -28,7 +29,7 @@ internal sealed class SubtaskReport
             (_failures, _retriesAt) = (status.Failures, work.Now + status.RetryAfter);
         }
 
-        (string Code, string Error)? refusal = Refusal(work, id, runner);
+        (string Code, string Error)? refusal = status.Code is "" ? Refusal(work, id, runner) : null;
         (string code, string error) = refusal ?? (status.Code, status.Error);
         _hinderedSince = runner.Hindrance is "" ? null : _hinderedSince ?? work.Now;
         _failsSince = code is "" ? null : _failsSince ?? work.Now;
@@ -73,11 +74,17 @@ internal sealed class SubtaskReport
             return null;
         }
 
-        bool isStrict = work.Snapshot.Get(work.Keys.Subtasks, id)
-            is Lookup<SubtaskConfig>.Found { Value.IsStrict: true };
+        SubtaskConfig? config = work.Snapshot.ValueOf(work.Keys.Subtasks, id);
+        bool isStrict = config is { IsStrict: true };
+        string advice = config is { HasMembership: true }
+            ? $" If they have passed it already, run {MergeRules.CopyCommand(config, ddl.Target)}."
+            : "";
         return operation.Stage switch
         {
-            ConflictStage.Error => ("AO-DDL-5105", operation.Message),
+            // The table is about to be parked, or its runner reports the need for a copy.
+            ConflictStage.Error when operation.NeedsCopy
+                || (!isStrict && ShardLeads.IsAnyBehind(work, new(id.Task, id.Source), runner)) => null,
+            ConflictStage.Error => ("AO-DDL-5105", operation.Message + advice),
             ConflictStage.Detected when isStrict => ("AO-DDL-5108", operation.Message),
             _ => null,
         };

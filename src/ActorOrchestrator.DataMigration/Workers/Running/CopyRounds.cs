@@ -1,6 +1,8 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -9,18 +11,25 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 internal sealed class CopyRounds(
     RunnerSetting setting, SourceTracker tracker, IServerSource source, IServerTarget target, EventPump pump)
 {
+    private static readonly TimeSpan ReviewInterval = TimeSpan.FromMinutes(1);
+
     private readonly SubtaskConfig _config = setting.Config;
+    private readonly MembershipOrders _orders = new(tracker.Core, target);
     private ImmutableSortedDictionary<TableName, SyncTable>? _checked;
     private List<LoadUnit> _units = [];
     private bool _hasAdmitted;
+    private long _roundTicket;
+    private long? _reviewedAt;
 
     private SyncState State => tracker.State;
 
     private bool IsLate => CopyRules.IsLate(State);
 
     /// <summary>Takes on the tables that were added or asked for, once the subtask is in the log.</summary>
-    public async ValueTask AdmitAsync(CancellationToken stop)
+    /// <param name="hasNews">Whether <see cref="SyncState.Uncopied"/> has grown.</param>
+    public async ValueTask AdmitAsync(CancellationToken stop, bool hasNews = false)
     {
+        _hasAdmitted &= !hasNews;
         if ((_hasAdmitted && State.Awaited.IsEmpty) || State is not { Unit: SyncUnit.Sync or SyncUnit.CatchUp })
         {
             return;
@@ -32,6 +41,67 @@ internal sealed class CopyRounds(
         if (!ReferenceEquals(step.State, State))
         {
             await pump.JumpAsync(step, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Lets shards join or leave their merged tables, unless the orders are outdated.</summary>
+    public async ValueTask CarryOutAsync(MembershipRecord orders, CancellationToken stop)
+    {
+        if (orders.Ticket != MergeRules.TicketOf(State) || !MergeRules.TakesOrders(State))
+        {
+            return;
+        }
+
+        // This is stored before a table is created: after a crash, nobody could tell who has made it.
+        await pump.FlushAllAsync(stop).ConfigureAwait(false);
+        SyncState owning = await _orders.OwnMissingAsync(State, orders, stop).ConfigureAwait(false);
+        if (!ReferenceEquals(owning, State))
+        {
+            await pump.JumpAsync(new SyncStep(owning), stop).ConfigureAwait(false);
+        }
+
+        // The first snapshot has the rows of all tables, so it is good only if all join.
+        SyncState before = State;
+        bool isFirst = before.Unit is SyncUnit.Dump;
+        if (isFirst && orders.Orders.Any(order => order.Action is not MembershipAction.Join))
+        {
+            before = CopyRules.Leave(before);
+        }
+
+        SyncStep step = await _orders.CarryOutAsync(before, orders, stop).ConfigureAwait(false);
+        if (step.State.Unit is SyncUnit.Dump && step.State.Tables.Values.Any(table => table.IsOutside))
+        {
+            step = orders.HasMore
+                ? step with { State = step.State with { IsAsking = true } }
+                : step with { State = CopyRules.Leave(step.State) };
+        }
+
+        if (isFirst && step.State.Unit is not SyncUnit.Dump)
+        {
+            await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        }
+
+        await pump.JumpAsync(step, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Looks now and then for what no event announces: a new grant, or a change by hand in the target.
+    /// </summary>
+    public async ValueTask ReviewAsync(CancellationToken stop)
+    {
+        bool isDue = _reviewedAt is not { } at || setting.Time.GetElapsedTime(at) >= ReviewInterval;
+        if (!isDue || !pump.IsAtEnd || State is not { Unit: SyncUnit.Sync, Wait: null, IsAsking: false })
+        {
+            return;
+        }
+
+        _reviewedAt = setting.Time.GetTimestamp();
+        SyncState reviewed = await _orders.ForgetDeletedAsync(State, stop).ConfigureAwait(false);
+        TableName[] granted = await FindGrantedAsync(stop).ConfigureAwait(false);
+        if (granted is not [] || !ReferenceEquals(reviewed, State))
+        {
+            reviewed = reviewed with { Uncopied = reviewed.Uncopied.Union(granted) };
+            await pump.JumpAsync(new SyncStep(reviewed), stop).ConfigureAwait(false);
+            await AdmitAsync(stop, hasNews: granted is not []).ConfigureAwait(false);
         }
     }
 
@@ -52,7 +122,7 @@ internal sealed class CopyRounds(
             }
 
             _checked = State.Tables;
-            _units = LoadOrder.Of(CopyRules.PendingOf(State).ToDictionary(one => one.Key, one => one.Value.Schema));
+            _units = LoadOrder.Of(CopyRules.Loadable(State));
         }
 
         if (!State.Awaited.IsEmpty)
@@ -66,6 +136,17 @@ internal sealed class CopyRounds(
             return passed;
         }
 
+        if (_units is [] && source.Round is not null)
+        {
+            await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        }
+
+        if (_units is [] && MergeRules.AwaitsCopy(State))
+        {
+            int moved = await pump.MoveAsync(stop).ConfigureAwait(false);
+            return moved is 0 && pump.IsAtEnd ? null : moved;
+        }
+
         if (_units is [])
         {
             await FinishAsync(stop).ConfigureAwait(false);
@@ -74,7 +155,8 @@ internal sealed class CopyRounds(
 
         if (source.Round is { } round && State.Cursor >= round.Position)
         {
-            if (State.Cursor == round.Position && CopyRules.IsLevel(State))
+            // A shard that has left or joined since then needs other rows than the snapshot has.
+            if (State.Cursor == round.Position && CopyRules.IsLevel(State) && State.Ticket == _roundTicket)
             {
                 await EnterAsync(Adopt(round), stop).ConfigureAwait(false);
             }
@@ -87,10 +169,12 @@ internal sealed class CopyRounds(
         }
 
         int events = await pump.MoveAsync(stop).ConfigureAwait(false);
-        if (source.Round is null && ReferenceEquals(_checked, State.Tables) && CopyRules.IsLevel(State))
+        if (source.Round is null && ReferenceEquals(_checked, State.Tables) && CopyRules.IsLevel(State)
+            && State is { Wait: null, IsAsking: false } && !pump.HasLateTable)
         {
             try
             {
+                _roundTicket = State.Ticket;
                 await source.BeginRoundAsync(_units, pump.IsAtEnd, stop).ConfigureAwait(false);
             }
             catch (RunnerException problem) when (problem.Spoiled is { } table)
@@ -100,6 +184,21 @@ internal sealed class CopyRounds(
         }
 
         return events is 0 && pump.IsAtEnd && source.Round is null ? null : events;
+    }
+
+    /// <summary>The tables that existed at the cursor, and that the account could not see until now.</summary>
+    private async ValueTask<TableName[]> FindGrantedAsync(CancellationToken stop)
+    {
+        bool IsUnknown(TableName name) =>
+            !State.Tables.ContainsKey(KnownTables.Find(State.Tables, name)) && !State.Uncopied.Contains(name);
+
+        if (_config.Mode is not TaskMode.All || !CopyRules.IsLevel(State)
+            || !(await source.ListAsync(stop).ConfigureAwait(false)).Exists(IsUnknown))
+        {
+            return [];
+        }
+
+        return [.. (await source.GetTablesAsync(State.Cursor, stop).ConfigureAwait(false)).Keys.Where(IsUnknown)];
     }
 
     private async ValueTask EnterAsync(SyncStep step, CancellationToken stop)
@@ -137,11 +236,38 @@ internal sealed class CopyRounds(
             State.Indexes.IsEmpty ? new(done) : DeferredIndexes.Build(new(State), State.Indexes.Keys.First()), stop);
     }
 
+    /// <summary>Another source may join at any moment, so only the leader can have a shard's target emptied.</summary>
+    private async ValueTask StartShardOverAsync(TableName name, string why, CancellationToken stop)
+    {
+        SyncTable table = State.Tables[name];
+        SyncState next;
+        if (table.IsBlank || await target.HasRowsAsync(table.Target, stop).ConfigureAwait(false) is false)
+        {
+            next = tracker.Core.Merges.NeedCopy(State, name);
+        }
+        else
+        {
+            bool isAllowed = await TargetOwner.MayEmptyAsync(target, State, name, stop).ConfigureAwait(false);
+            var cause = new Remains(
+                table.Target, isAllowed ? RemainsFate.Ordered : RemainsFate.Replaced,
+                $"the copy of {name} has to start over: {why}");
+            next = tracker.Core.Settle(tracker.Core.Merges.Leave(State, cause));
+        }
+
+        await pump.JumpAsync(new SyncStep(next), stop).ConfigureAwait(false);
+    }
+
     /// <summary>Empties tables in the target, and has them copied from their first row.</summary>
     private async ValueTask StartOverAsync((TableName Table, string Why)[] spoiled, CancellationToken stop)
     {
         await pump.FlushAllAsync(stop).ConfigureAwait(false);
         await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        if (_config.HasMembership)
+        {
+            await StartShardOverAsync(spoiled[0].Table, spoiled[0].Why, stop).ConfigureAwait(false);
+            return;
+        }
+
         (SyncState state, bool isLate) = (State, IsLate);
         List<DdlChange> ddls = [];
         ILookup<TableName, TableName> shards =

@@ -31,6 +31,10 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
 
     public IEnumerable<string> Warnings => _review?.Warnings ?? [];
 
+    /// <summary>Whether it has met a table whose earlier rows were never copied. It reads on when this is reset.
+    /// </summary>
+    public bool HasLateTable { get; set; }
+
     /// <summary>The last statement that was read; null for none. It can be asked for after a failure.</summary>
     public LogEvent.Ddl? LastDdl { get; private set; }
 
@@ -46,12 +50,12 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
     {
         long began = _time.GetTimestamp();
         int events = 0;
-        ImmutableSortedDictionary<TableName, SyncTable> tables = State.Tables;
+        (ImmutableSortedDictionary<TableName, SyncTable> tables, long ticket) = (State.Tables, State.Ticket);
         for (; events < Limits.StepEvents && _time.GetElapsedTime(began) < Limits.StepTime; events++)
         {
             bool wasAtEnd = IsAtEnd;
             SyncStep? step = await NextStepAsync(stop).ConfigureAwait(false);
-            if (IsAtEnd)
+            if (IsAtEnd || HasLateTable)
             {
                 break;
             }
@@ -68,7 +72,8 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
                 await TakeAsync(taken, stop).ConfigureAwait(false);
             }
 
-            if (State.Wait is not null)
+            // Others act on a ticket, so it must not come again with another meaning.
+            if (State.Wait is not null || State.Ticket != ticket)
             {
                 await FlushAsync(stop).ConfigureAwait(false);
                 return events;
@@ -215,7 +220,12 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             return false;
         }
 
-        await JumpAsync(tracker.Core.Include(State, table, definition.Schema), stop).ConfigureAwait(false);
+        // The first copy has missed it, such as for lack of a grant.
+        HasLateTable = setting.Config.Mode is TaskMode.All && source is IServerSource && !State.Uncopied.Contains(table);
+        SyncStep step = HasLateTable
+            ? new SyncStep(State with { Uncopied = State.Uncopied.Add(table) })
+            : tracker.Core.Include(State, table, definition.Schema);
+        await JumpAsync(step, stop).ConfigureAwait(false);
         return true;
     }
 
@@ -251,6 +261,8 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             step = await _review.ReviewAsync(step, isAtEnd: false, stop).ConfigureAwait(false);
         }
 
+        // A statement can free tables that were left behind, or have to be read again itself.
+        _isPositioned &= _next is not LogEvent.Ddl ddl || step.State.Cursor >= ddl.End;
         _next = null;
         await AdoptAsync(step, stop).ConfigureAwait(false);
         if (_rows.IsFull)

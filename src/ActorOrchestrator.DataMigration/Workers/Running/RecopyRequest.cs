@@ -1,5 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -8,13 +10,18 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// <remarks>It is not stored: after a crash, the next runner meets the same failure.</remarks>
 internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failure, ImmutableArray<TableName> tables)
 {
-    /// <summary>What the failure's message adds while <c>auto-recopy</c> is off.</summary>
-    public string Advice => $"With auto-recopy: true in the task file, the task copies {AddedTables.List(tables)} "
-        + "again by itself, as ao task copy does.";
+    /// <summary>The failure's message while <c>auto-recopy</c> is off.</summary>
+    public string Explain(SyncState state)
+    {
+        string reason = setting.Config.HasMembership ? WithCommand(state.Tables[tables[0]].Target) : failure.Reason;
+        return $"{reason} With auto-recopy: true in the task file, the task copies {AddedTables.List(tables)} again by "
+            + "itself, as ao task copy does.";
+    }
 
     /// <summary>The state in which the tables and their dependents are to be emptied and copied.</summary>
     /// <exception cref="RunnerException">The original failure, if one of them must not be emptied.</exception>
-    public async ValueTask<SyncState> StartAsync(SyncState state, IServerTarget target, CancellationToken stop)
+    public async ValueTask<SyncState> StartAsync(
+        SyncState state, SyncCore core, IServerTarget target, CancellationToken stop)
     {
         SubtaskConfig config = setting.Config;
         long now = setting.Time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -23,6 +30,11 @@ internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failu
         if (!tables.All(schemas.ContainsKey))
         {
             throw failure;
+        }
+
+        if (config.HasMembership)
+        {
+            return core.Settle(tables.Aggregate(state, (before, name) => Leave(before, core, name, now)));
         }
 
         // One upgrade script can alter many parents of a child that is empty already.
@@ -36,11 +48,7 @@ internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failu
             string? why = isShared ? "other tables or tasks write to it" : AutoRecopy.WhyNot(config, name, table, now);
             if (why is not null)
             {
-                throw new RunnerException(
-                    failure.Code, $"{failure.Reason} auto-recopy does not empty {table.Target}: {why}.", cause: failure)
-                {
-                    Statement = failure.Statement,
-                };
+                throw Refusal(table.Target, why);
             }
 
             state = AutoRecopy.Start(state, name, config.Settings, now);
@@ -48,4 +56,37 @@ internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failu
 
         return state;
     }
+
+    private SyncState Leave(SyncState state, SyncCore core, TableName name, long now)
+    {
+        SyncTable table = state.Tables[name];
+
+        // No copy of a shard can take another definition than the log has led to.
+        string? why = failure.Redefined is null
+            ? AutoRecopy.WhyNot(setting.Config, name, table, now)
+            : "its shards would have different definitions";
+        if (why is not null)
+        {
+            throw Refusal(table.Target, why);
+        }
+
+        var cause = new Remains(table.Target, RemainsFate.Replaced, $"a statement about {name} cannot be repeated");
+        return core.Merges.Leave(AutoRecopy.Count(state, name, now), cause, failure.Statement);
+    }
+
+    private string WithCommand(TableName target)
+    {
+        const string Pattern = "ao task copy <task> <table>";
+        string command = MergeRules.CopyCommand(setting.Config, target);
+        string reason = failure.Reason.Replace(Pattern, command, StringComparison.Ordinal);
+        return !setting.Config.HasMembership || reason.Contains(command, StringComparison.Ordinal)
+            ? reason
+            : $"{reason} Or copy the table again from all shards: {command}.";
+    }
+
+    private RunnerException Refusal(TableName target, string why) =>
+        new(failure.Code, $"{WithCommand(target)} auto-recopy does not empty {target}: {why}.", cause: failure)
+        {
+            Statement = failure.Statement,
+        };
 }

@@ -1,12 +1,13 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
 
 /// <summary>Shows a state as a status. What has not changed keeps its objects, so it is cheap, and equal at once.
 /// </summary>
-internal sealed class RunnerStatusBoard(RunnerSetting setting)
+internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges)
 {
     private readonly RateWindow _rows = new();
     private readonly RateWindow _bytes = new();
@@ -15,6 +16,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
     private ImmutableSortedSet<TableName> _uncopied = [];
     private ImmutableArray<string> _uncopiedWarning = [];
     private ImmutableArray<string> _copyWarning = [];
+    private ImmutableSortedDictionary<TableName, Remains>? _remains;
+    private ImmutableArray<string> _mergeWarnings = [];
     private SyncUnit _unit;
     private long _measuredAt;
     private long _currentAt;
@@ -48,14 +51,22 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
             ? !_status.Parked.IsEmpty
             : state.Tables.Values.Any(table => table.Park is not null);
         bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd && !isParked
-            && progress.Hindrance is "";
+            && progress.Hindrance is "" && !state.IsAsking;
 
         // The target is as old as its oldest table, so time stands still while one waits for a DDL.
         _currentAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds()
             : isParked && _currentAt > 0 ? _currentAt
             : Math.Max(_currentAt, state.LastEventAt);
+        bool hasNewRemains = !ReferenceEquals(_remains, state.Remains);
+        if (hasNewRemains || !ReferenceEquals(_shown, state.Tables))
+        {
+            _remains = state.Remains;
+            _mergeWarnings = state.IsAsking && state.Unit is SyncUnit.Dump ? [] : [.. MergeWarnings.Of(state, setting.Config)];
+        }
+
         ImmutableArray<string> warnings =
         [
+            .. _mergeWarnings,
             .. UncopiedWarning(state),
             .. CopyWarning(state),
             .. pump.Warnings,
@@ -89,13 +100,18 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
             Ddl = state.Wait,
             Forced = state.Forced,
             CopyOrder = state.CopyOrder,
+            YieldedAt = state.YieldedAt,
+            Ticket = setting.Config.HasMembership ? MergeRules.TicketOf(state) : 0,
+            TakesOrders = MergeRules.TakesOrders(state),
+            IsAsking = state.IsAsking,
+            Remains = hasNewRemains ? [.. MergeRules.PublishedRemains(state)] : _status.Remains,
         };
         if (!ReferenceEquals(_shown, state.Tables))
         {
             next = next with
             {
                 Tables = Tables(state),
-                Parked = state.Tables.Where(table => table.Value.Park is not null)
+                Parked = state.Tables.Where(table => table.Value.Park is { IsHeld: false })
                     .ToImmutableSortedDictionary(table => table.Key, table => table.Value.Park!.Reason),
             };
             _shown = state.Tables;
@@ -120,7 +136,10 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         if (!ReferenceEquals(_shown, state.Tables))
         {
             TableName[] late =
-                [.. CopyRules.PendingOf(state).Where(one => one.Value.Pending!.IsLate).Select(one => one.Key)];
+            [
+                .. CopyRules.PendingOf(state).Where(one => one.Value is { Pending.IsLate: true, IsOutside: false })
+                    .Select(one => one.Key),
+            ];
             _copyWarning =
                 late is [] ? [] : [$"The target is incomplete until the copy of {AddedTables.List(late)} ends."];
         }
@@ -179,12 +198,25 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
             _shown.Keys.Where(name => state.Tables.GetValueOrDefault(name) is null or { IsDropped: true }));
         foreach ((TableName name, SyncTable table) in state.Tables)
         {
-            if (!table.IsDropped && !ReferenceEquals(_shown.GetValueOrDefault(name)?.Schema, table.Schema))
+            if (!table.IsDropped && !IsShown(name, table))
             {
-                tables[name] = new TrackedTable(table.Target, table.Schema.ToSql(table.Target.Table));
+                TableSchema forLocks =
+                    setting.Config.ShardMode is ShardMode.None ? table.Schema : merges.ForLocks(name, table.Schema);
+                tables[name] = new TrackedTable(table.Target, table.Schema.ToSql(table.Target.Table))
+                {
+                    LockSchema = forLocks.Equals(table.Schema) ? null : forLocks.ToSql(table.Target.Table),
+                    Trail = table.Trail,
+                    IsOutside = table.IsOutside,
+                    IsBlank = table.IsBlank && setting.Config.HasMembership,
+                };
             }
         }
 
         return tables.ToImmutable();
     }
+
+    private bool IsShown(TableName name, SyncTable table) => _shown.GetValueOrDefault(name) is { IsDropped: false } shown
+        && ReferenceEquals(shown.Schema, table.Schema)
+        && (shown.Target, shown.Trail, shown.IsOutside, shown.IsBlank)
+            == (table.Target, table.Trail, table.IsOutside, table.IsBlank);
 }

@@ -7,9 +7,9 @@ internal static class RunningCatalogue
     [
         new(
             "AO-WRK-4240",
-            "A partly loaded copy cannot continue.",
-            "Its files are on another worker, or its key has changed. A new copy would leave rows in the target that "
-            + "were deleted in the source since.",
+            "A table has to be emptied and copied again.",
+            "The files of its copy are on another worker, its key has changed, or a merged table cannot follow a "
+            + "statement. A new copy alone would leave rows in the target that the source no longer has.",
             "Start that worker, or run ao task copy <task> <table> if the message offers it. Otherwise empty the "
             + "task's tables in the target, and start the task again with --remove-meta."),
         new(

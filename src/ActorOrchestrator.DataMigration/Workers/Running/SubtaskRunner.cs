@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -13,19 +14,24 @@ internal sealed class SubtaskRunner(
     RunnerSetting setting, Func<ISourceTracker, ISource> newSource, Func<ITarget> newTarget) : ISubtaskRunner
 {
     private readonly SourceTracker _tracker = new(setting);
-    private readonly RunnerStatusBoard _board = new(setting);
     private ISource? _source;
     private CheckpointWriter? _writer;
     private EventPump? _pump;
     private CopyRounds? _rounds;
     private RecopyRequest? _recopy;
     private long _unmatchedBefore;
+    private long _answeredAt;
 
-    public RunnerStatus Status => _board.Status;
+    public RunnerStatus Status => Board.Status;
 
     public string Awaited => _writer?.Awaited ?? "its source";
 
+    private RunnerStatusBoard Board => field ?? LazyInitializer.EnsureInitialized(
+        ref field!, () => new RunnerStatusBoard(setting, _tracker.Core.Merges));
+
     private SyncState State => _tracker.State;
+
+    private bool HasYieldedLongEnough => setting.Time.GetElapsedTime(_answeredAt) >= Limits.YieldTime;
 
     public async ValueTask<StepOutcome> OpenAsync(CancellationToken stop)
     {
@@ -36,7 +42,10 @@ internal sealed class SubtaskRunner(
     public ValueTask<StepOutcome> StepAsync(CancellationToken stop) => GuardAsync(
         pump => State switch
         {
-            { Wait: not null } => ValueTask.FromResult(Outcome(0)),
+            { Wait: not null } or { IsAsking: true } => ValueTask.FromResult(Outcome(0)),
+            { Preferred: not null, Unit: not SyncUnit.Load } when pump.IsAtEnd && HasYieldedLongEnough =>
+                EndYieldAsync(pump, stop),
+            _ when pump.HasLateTable => AdmitAsync(pump, stop),
             { Unit: SyncUnit.Dump } => DumpAsync(pump, stop),
             { Unit: SyncUnit.Finished } => ValueTask.FromResult<StepOutcome>(new StepOutcome.Finished()),
             { Unit: SyncUnit.CatchUp } => CatchUpAsync(stop),
@@ -47,7 +56,10 @@ internal sealed class SubtaskRunner(
     public ValueTask<StepOutcome> AnswerAsync(DdlAnswer answer, CancellationToken stop) => GuardAsync(
         async pump =>
         {
-            await pump.JumpAsync(_tracker.Core.Answer(State, answer), stop).ConfigureAwait(false);
+            _answeredAt = setting.Time.GetTimestamp();
+            await (answer is DdlAnswer.Membership next
+                ? _rounds!.CarryOutAsync(next.Orders, stop)
+                : pump.JumpAsync(_tracker.Core.Answer(State, answer), stop)).ConfigureAwait(false);
             return Outcome(0);
         },
         stop);
@@ -67,7 +79,7 @@ internal sealed class SubtaskRunner(
                 return Outcome(0);
             },
             stop).ConfigureAwait(false);
-        _board.Halt();
+        Board.Halt();
         if (!setting.IsEventLog)
         {
             // A paused or finished subtask holds no connection and no snapshot.
@@ -107,7 +119,7 @@ internal sealed class SubtaskRunner(
         {
             _pump ??= await ConnectAsync(stop).ConfigureAwait(false);
             StepOutcome outcome = await call(_pump).ConfigureAwait(false);
-            _board.Show(State, _source!.GetProgress(), _pump, _writer!, _unmatchedBefore + _writer!.UnmatchedRows);
+            Board.Show(State, _source!.GetProgress(), _pump, _writer!, _unmatchedBefore + _writer!.UnmatchedRows);
             isDone = true;
             return outcome;
         }
@@ -129,7 +141,7 @@ internal sealed class SubtaskRunner(
         {
             if (!isDone)
             {
-                _board.Halt();
+                Board.Halt();
                 await DisposeAsync().ConfigureAwait(false);
             }
         }
@@ -138,7 +150,8 @@ internal sealed class SubtaskRunner(
     private StepOutcome OnFailure(RunnerException problem)
     {
         string reason = problem.Reason;
-        if (_rounds is not null && _pump is not null && setting.Config.ShardMode is ShardMode.None
+        if (_rounds is not null && _pump is not null
+            && setting.Config is { ShardMode: ShardMode.None } or { HasMembership: true }
             && AutoRecopy.TablesFor(problem, _pump.LastDdl, State) is [_, ..] tables)
         {
             var request = new RecopyRequest(setting, problem, tables);
@@ -149,7 +162,12 @@ internal sealed class SubtaskRunner(
                 return new StepOutcome.Advanced(0);
             }
 
-            reason = $"{reason} {request.Advice}";
+            reason = request.Explain(State);
+        }
+        else if (setting.Config.HasMembership && problem.Misfit is { } table)
+        {
+            reason = $"{reason} If the task has created the table for former shards, this deletes it and copies it "
+                + $"from the present ones: {MergeRules.CopyCommand(setting.Config, table)}.";
         }
 
         return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing) { Statement = problem.Statement };
@@ -168,7 +186,7 @@ internal sealed class SubtaskRunner(
             IsPassing: true);
 
     private StepOutcome Outcome(int events) =>
-        State.Wait is null ? new StepOutcome.Advanced(events) : new StepOutcome.Waiting();
+        State is { Wait: null, IsAsking: false } ? new StepOutcome.Advanced(events) : new StepOutcome.Waiting();
 
     private async ValueTask<EventPump> ConnectAsync(CancellationToken stop)
     {
@@ -189,12 +207,25 @@ internal sealed class SubtaskRunner(
             await _rounds.AdmitAsync(stop).ConfigureAwait(false);
             if (recopy is not null)
             {
-                SyncState copying = await recopy.StartAsync(State, to, stop).ConfigureAwait(false);
+                SyncState copying = await recopy.StartAsync(State, _tracker.Core, to, stop).ConfigureAwait(false);
                 await pump.JumpAsync(new SyncStep(copying), stop).ConfigureAwait(false);
             }
         }
 
         return pump;
+    }
+
+    private async ValueTask<StepOutcome> EndYieldAsync(EventPump pump, CancellationToken stop)
+    {
+        await pump.JumpAsync(new(_tracker.Core.Settle(State with { Preferred = null })), stop).ConfigureAwait(false);
+        return Outcome(0);
+    }
+
+    private async ValueTask<StepOutcome> AdmitAsync(EventPump pump, CancellationToken stop)
+    {
+        pump.HasLateTable = false;
+        await (_rounds?.AdmitAsync(stop, hasNews: true) ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        return Outcome(0);
     }
 
     private async ValueTask<StepOutcome> CatchUpAsync(CancellationToken stop) =>
@@ -222,6 +253,7 @@ internal sealed class SubtaskRunner(
     private async ValueTask<StepOutcome> MoveAsync(EventPump pump, CancellationToken stop)
     {
         int events = await pump.MoveAsync(stop).ConfigureAwait(false);
+        await (_rounds?.ReviewAsync(stop) ?? ValueTask.CompletedTask).ConfigureAwait(false);
         if (events > 0 || !pump.IsAtEnd)
         {
             return Outcome(events);

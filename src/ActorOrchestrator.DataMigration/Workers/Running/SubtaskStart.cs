@@ -28,7 +28,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         SubtaskConfig config, TableName table, TableName target, string why, string otherwise = "") => new(
         "AO-WRK-4240",
         $"The copy of {table} has to start over: {why}. {otherwise}{target} in the target may have rows that no copy "
-        + "brings back, so the task does not empty it by itself. If only this source writes to it, run ao task copy "
+        + "brings back, so the task does not empty it by itself. If only this task writes to it, run ao task copy "
         + $"{ShellWord.Of(config.Task)} {ShellWord.Of($"{target}")}. Otherwise empty the task's tables and run "
         + StartOver);
 
@@ -144,7 +144,8 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         foreach ((TableName name, string why) in CopyRules.Spoiled(stored, _config.Settings))
         {
             TableName to = stored.Tables[name].Target;
-            if (core.Moves(name) && await target!.HasRowsAsync(to, stop).ConfigureAwait(false) is true
+            bool canLeave = _config is { HasMembership: true, Settings: { AutoRecopy: true } or { FollowShards: true } };
+            if (!canLeave && core.Moves(name) && await target!.HasRowsAsync(to, stop).ConfigureAwait(false) is true
                 && !await TargetOwner.MayEmptyAsync(target, stored, name, stop).ConfigureAwait(false))
             {
                 throw MustBeEmptied(

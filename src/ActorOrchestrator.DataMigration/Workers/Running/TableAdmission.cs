@@ -1,5 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -14,8 +16,10 @@ internal sealed class TableAdmission(
     /// <returns>The same state if there is none.</returns>
     public async ValueTask<SyncStep> AdmitAsync(CancellationToken stop)
     {
+        CopyOrder? order = setting.CopyOrder?.Revision == _state.CopyOrder ? null : setting.CopyOrder;
+        bool GoesToOrdered(TableName name) => order!.Targets.Any(to => to == tracker.Core.Route(name));
         ImmutableArray<TableName> ordered =
-            setting.CopyOrder is { } order && order.Revision != _state.CopyOrder ? order.Tables : [];
+            order is null ? [] : [.. order.Tables.Union(_state.Uncopied.Where(GoesToOrdered))];
         IEnumerable<TableName> wanted =
             ordered.Union(setting.Config.Mode is TaskMode.Incremental ? [] : _state.Uncopied).Where(tracker.Core.Moves);
         bool isFirst = _state.Awaited.IsEmpty;
@@ -27,9 +31,19 @@ internal sealed class TableAdmission(
         }
 
         // An order stands until the checkpoint has all its tables.
-        return ordered.IsEmpty || step.State.Awaited.Overlaps(ordered)
-            ? step
-            : step with { State = step.State with { CopyOrder = setting.CopyOrder!.Revision } };
+        if (order is null || step.State.Awaited.Overlaps(ordered))
+        {
+            return step;
+        }
+
+        SyncState state = step.State with { CopyOrder = order.Revision };
+        IEnumerable<TableName> merged = ordered.Select(tracker.Core.Route).OfType<TableName>().Union(order.Targets);
+        foreach (TableName to in setting.Config.HasMembership ? merged : [])
+        {
+            state = tracker.Core.Merges.Leave(state, new Remains(to, RemainsFate.Ordered, "an operator asked for it"));
+        }
+
+        return step with { State = tracker.Core.Settle(state) };
     }
 
     private async ValueTask<SyncStep> AdmitAsync(SyncStep step, TableName name, bool isOrdered, CancellationToken stop)
@@ -59,9 +73,20 @@ internal sealed class TableAdmission(
             }
 
             SyncStep included = tracker.Core.Include(state, name, schema);
+            if (setting.Config.HasMembership)
+            {
+                state = MergeRules.Announce(included.State, name, included.State.Tables[name]);
+                return step with { State = tracker.Core.Merges.NeedCopy(state, name) };
+            }
+
             SyncTable table = included.State.Tables[name] with { IsOwn = hasRows is null };
             state = included.State with { Tables = included.State.Tables.SetItem(name, table) };
             step = step with { Ddls = step.Ddls.AddRange(included.Ddls) };
+        }
+
+        if (isOrdered && setting.Config.HasMembership)
+        {
+            return step;
         }
 
         // An ordered table is emptied only after the checkpoint says that it is incomplete.

@@ -21,5 +21,5 @@ internal static class TargetOwner
     public static async ValueTask<bool> IsSharedAsync(
         IServerTarget target, SyncState state, TableName name, TableName to, CancellationToken stop) =>
         state.Tables.Any(other => other.Key != name && other.Value.Target == to)
-        || await target.IsSharedAsync(to, stop).ConfigureAwait(false);
+        || await target.IsSharedAsync(to, exceptSources: [], stop).ConfigureAwait(false);
 }

@@ -21,7 +21,7 @@ internal static class KeyTies
             .. from table in tables
                // A child whose copy has not begun has no rows to cascade to. Checking keys for its sake would reject
                // changes whose other parents are not loaded yet.
-               where table.Value.Pending is not { IsBegun: false }
+               where table.Value is { Pending: null or { IsBegun: true }, IsOutside: false }
                from key in rules.Kept(table.Key, table.Value.Schema.ForeignKeys)
                select (table.Value.Target, (TableName)key.Parent, key),
         ];

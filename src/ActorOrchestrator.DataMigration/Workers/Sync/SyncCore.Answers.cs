@@ -1,5 +1,7 @@
 using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.Workers.Changes;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -12,9 +14,14 @@ internal sealed partial class SyncCore
         if (answer is DdlAnswer.Unpark unpark)
         {
             // Tables of a pessimistic round are freed by the answer to their DDL alone.
-            return new SyncStep(state.Tables.GetValueOrDefault(unpark.Table) is { Park.Ddls.IsEmpty: true } table
-                ? GoBack(state, [new(unpark.Table, table with { Park = null })])
-                : state);
+            if (state.Tables.GetValueOrDefault(unpark.Table) is not { Park.Ddls.IsEmpty: true } table)
+            {
+                return new SyncStep(state);
+            }
+
+            // A later DDL that waits is found again. Another shard may need this table to move before it can arrive.
+            state = state.Wait is { Operation: 0 } ? state with { Wait = null } : state;
+            return new SyncStep(Parks.GoBack(state, [new(unpark.Table, table with { Park = null })]));
         }
 
         if (state.Wait is not { } wait || !wait.Position.Equals(answer.Position, StringComparison.Ordinal))
@@ -27,6 +34,10 @@ internal sealed partial class SyncCore
             (DdlAnswer.Proceed, > 0) => new SyncStep(Settle(state with { Wait = null })),
             (DdlAnswer.Execute execute, 0) => Pass(state, wait, execute.Ddls, execute.Operation),
             (DdlAnswer.Skip skip, 0) => Pass(state, wait, [], skip.Operation),
+            (DdlAnswer.Yield other, 0) =>
+                new SyncStep(Settle(state with { Wait = null, Preferred = other.Target, YieldedAt = other.Revision })),
+            (DdlAnswer.StepOut, 0) => StepOut(state, wait, Waiting(state, wait)),
+            (DdlAnswer.Behind, 0) => CatchUp(state, wait),
             (DdlAnswer.Park park, 0) when config.ShardMode is ShardMode.Optimistic =>
                 Leave(state, wait, park.Operation),
             _ => new SyncStep(state),
@@ -35,34 +46,73 @@ internal sealed partial class SyncCore
 
     /// <summary>The tables of a source that go to one target (pessimistic): they pass each DDL together.</summary>
     private static IEnumerable<KeyValuePair<TableName, SyncTable>> Group(SyncState state, TableName target) =>
-        state.Tables.Where(table => table.Value.Target == target && !table.Value.IsDropped);
+        state.Tables.Where(table => table.Value is { IsDropped: false, IsOutside: false } && table.Value.Target == target);
 
     private static TableSchema Apply(TableSchema schema, IEnumerable<WrittenDdl> statements, LogPosition at) =>
         LoggedDdl.At(at, () => Alteration.Of(statements, schema).After);
 
-    private static DdlWait Ask(TableName name, SyncTable table, LogPosition at, ImmutableArray<string> ddls)
+    private DdlWait Ask(TableName name, SyncTable table, LogPosition at, ImmutableArray<string> ddls)
     {
         var after = ImmutableArray.CreateBuilder<string>(ddls.Length);
-        TableSchema schema = table.Schema;
+        TableSchema schema = Merges.Routed(name, table.Schema);
+        string before = ShardForms.ForLocks(schema).ToSql(table.Target.Table);
         foreach (string ddl in ddls)
         {
             schema = Apply(schema, [new WrittenDdl(ddl)], at);
-            after.Add(schema.ToSql(table.Target.Table));
+            after.Add(ShardForms.ForLocks(schema).ToSql(table.Target.Table));
         }
 
         return new DdlWait($"{at}", table.Target, name)
         {
             Ddls = ddls,
-            Before = table.Schema.ToSql(table.Target.Table),
+            Before = before,
             After = after.MoveToImmutable(),
+            IsEmpty = !MergeRules.HasRowsInTarget(table),
         };
     }
 
+    /// <summary>A shard behind a DDL.</summary>
+    private SyncState Passed(
+        SyncState state, TableName name, ImmutableArray<string> ddls, IEnumerable<WrittenDdl> statements, LogPosition at)
+    {
+        SyncTable table = state.Tables[name];
+        Alteration change = LoggedDdl.At(at, () => Alteration.Of(statements, table.Schema));
+        table = table with
+        {
+            Schema = KeyTracking.Complete(state, name, change.After),
+            Trail = new DdlTrail(table.Trail).After(Merges.ForLocks(name, table.Schema), ddls).Text,
+        };
+        return KeyTracking.RenameColumns(state with { Tables = state.Tables.SetItem(name, table) }, name, change.Parts);
+    }
+
     /// <summary>Pessimistic: a table has reached a DDL, and is left behind there until all have.</summary>
-    private static SyncState Reach(
+    private SyncStep Reach(
         SyncState state, TableName name, SyncTable table, LogEvent.Ddl ddl, ImmutableArray<string> ddls,
         DdlOrigin origin)
     {
+        var park = new SyncPark($"has reached \"{string.Join("; ", ddls)}\"; the other tables of {table.Target} have not")
+        {
+            Reached = ddl.End,
+            Ddls = ddls,
+            Origin = origin,
+        };
+        SyncState parked =
+            state with { Tables = state.Tables.SetItem(name, table with { Applied = ddl.Begin, Park = park }) };
+        SyncTable[] others = [.. Group(state, table.Target).Where(one => one.Key != name).Select(one => one.Value)];
+        var waiter = new ShardVersion(Merges.ForLocks(name, table.Schema), new(table.Trail));
+        if (others.Where(other => other.Park?.Ddls.SequenceEqual(ddls) is not true)
+            .DistinctBy(other => (other.Trail, other.Schema))
+            .Any(other => new ShardVersion(other.Schema, new(other.Trail)).HasPassed(waiter, ddls, config.ShardMode)))
+        {
+            return CatchUp(parked, Ask(name, table, ddl.End, ddls), [name]);
+        }
+
+        if (config.HasMembership && table.IsBlank
+            && Array.Exists(others, other => !other.IsBlank && other.Park?.Ddls.SequenceEqual(ddls) is not true))
+        {
+            return StepOut(parked, Ask(name, table, ddl.End, ddls), [name]);
+        }
+
         if (Group(state, table.Target).FirstOrDefault(t => t.Value.Park is { Ddls.IsEmpty: false }) is
             { Value.Park: { } first } other && !first.Ddls.SequenceEqual(ddls))
         {
@@ -73,77 +123,139 @@ internal sealed partial class SyncCore
                 $"{ddl.End}");
         }
 
-        string reason = $"has reached \"{string.Join("; ", ddls)}\"; the other tables of {table.Target} have not";
-        var park = new SyncPark(reason)
-        {
-            Reached = ddl.End,
-            Ddls = ddls,
-            Origin = origin,
-        };
-        return state with { Tables = state.Tables.SetItem(name, table with { Applied = ddl.Begin, Park = park }) };
+        return new SyncStep(Settle(Parks.HoldWith(parked, name, origin, ddl.Begin)));
     }
 
     /// <summary>Pessimistic: asks when all tables of a target have reached its DDL. It looks at what is, so it may be
     /// called at any time.</summary>
-    private SyncState Settle(SyncState state)
+    public SyncState Settle(SyncState state)
     {
         if (state.Wait is not null || config.ShardMode is not ShardMode.Pessimistic)
         {
             return state;
         }
 
-        foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> group in
-            state.Tables.Where(table => !table.Value.IsDropped).GroupBy(table => table.Value.Target))
+        foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> group in state.Tables
+            .Where(table => table.Value is { IsDropped: false, IsOutside: false }).GroupBy(table => table.Value.Target))
         {
-            if (group.All(table => table.Value.Park is not null))
+            if (group.Key == (state.Preferred ?? group.Key) && group.All(table => table.Value.Park is { IsHeld: false }))
             {
                 (TableName name, SyncTable last) = group.MaxBy(table => table.Value.Park!.Reached);
-                return state with { Wait = Ask(name, last, last.Park!.Reached, last.Park.Ddls) };
+                return state with { Wait = Ask(name, last, last.Park!.Reached, last.Park.Ddls), Preferred = null };
             }
         }
 
         return state;
     }
 
-    /// <summary>The DDL is behind the tables: they go on after it.</summary>
+    private TableName[] Waiting(SyncState state, DdlWait wait) => config.ShardMode is ShardMode.Pessimistic
+        ? [.. Group(state, wait.Target).Select(table => table.Key)]
+        : [wait.Table];
+
     private SyncStep Pass(SyncState state, DdlWait wait, ImmutableArray<string> executed, long operation)
+    {
+        bool isAlone = config.ShardMode is ShardMode.Optimistic && !wait.IsEmpty;
+        SyncStep step = Pass(state, wait, Waiting(state, wait), executed, isAlone);
+        return step with { State = step.State with { Wait = wait with { Operation = operation } } };
+    }
+
+    /// <summary>The tables pass the DDL as they leave, or the leader could admit them again before they have.</summary>
+    private SyncStep StepOut(SyncState state, DdlWait wait, TableName[] names)
+    {
+        if (Array.Exists(names, name => MergeRules.HasRowsInTarget(state.Tables[name])))
+        {
+            return new SyncStep(state);
+        }
+
+        state = names.Aggregate(state, Merges.StepOut);
+        state = Pass(state, wait, names, executed: [], isAlone: false).State with { Wait = null };
+        return new SyncStep(Settle(Parks.Free(state, table => table.Target == wait.Target)));
+    }
+
+    private SyncStep CatchUp(SyncState state, DdlWait wait) => CatchUp(state, wait, Waiting(state, wait));
+
+    /// <summary>Other shards have passed the DDL without these tables, so no lock can have them all.</summary>
+    /// <exception cref="RunnerException">AO-DDL-5154: only a new copy gives their rows the right values.</exception>
+    private SyncStep CatchUp(SyncState state, DdlWait wait, TableName[] names)
+    {
+        TableName[] filled = [.. names.Where(name => MergeRules.HasRowsInTarget(state.Tables[name]))];
+        ImmutableArray<string>? own = config.ShardMode is ShardMode.Pessimistic
+            ? ShardDdls.Repeatable(wait.Ddls, TableSchema.Parse(wait.Before))
+            : null;
+
+        // No other shard may be left to add an index.
+        if (config.HasMembership && filled is [] && (own is null || !ShardDdls.ChangeOnlyIndexes(wait.Ddls)))
+        {
+            return StepOut(state, wait, names);
+        }
+
+        if (own is null && filled is [var first, ..])
+        {
+            string copy = config.HasMembership
+                ? $" For the source's values, copy the table again from all shards: "
+                    + $"{MergeRules.CopyCommand(config, wait.Target)}."
+                : "";
+            throw new RunnerException(
+                DdlStep.UnloggedValuesCode,
+                $"{first} has reached \"{string.Join("; ", wait.Ddls)}\" at {wait.Position}, which other shards of "
+                + $"{wait.Target} have passed without it. The target cannot apply it to the rows of one shard. To "
+                + $"leave them as they are, run ao dm statement skip <task> -s <source>.{copy}")
+            {
+                Statement = wait.Position,
+            };
+        }
+
+        SyncStep step = Pass(state, wait, names, own ?? [], isAlone: filled is not []);
+        SyncState passed = Parks.Free(step.State with { Wait = null }, table => table.Target == wait.Target);
+        return step with { State = Settle(passed) };
+    }
+
+    /// <summary>The DDL is behind the tables: they go on after it.</summary>
+    private SyncStep Pass(
+        SyncState state, DdlWait wait, TableName[] names, ImmutableArray<string> executed, bool isAlone)
     {
         var at = LogPosition.Parse(wait.Position);
         bool isGroup = config.ShardMode is ShardMode.Pessimistic;
 
         // Each shard has its own order of columns. One that an earlier version has parked has only the normal form.
-        DdlOrigin? OriginOf(SyncTable table) => isGroup ? table.Park!.Origin : state.Asked;
+        DdlOrigin? OriginOf(TableName name) => isGroup ? state.Tables[name].Park!.Origin : state.Asked;
         ImmutableArray<WrittenDdl> normal = [.. wait.Ddls.Select(sql => new WrittenDdl(sql))];
+        SyncState done = names.Aggregate(
+            state, (before, name) => Passed(before, name, wait.Ddls, OriginOf(name)?.Statements ?? normal, at));
         KeyValuePair<TableName, SyncTable>[] passed =
         [
-            .. from table in isGroup ? Group(state, wait.Target) : [new(wait.Table, state.Tables[wait.Table])]
-               select KeyValuePair.Create(table.Key, table.Value with
-               {
-                   Schema = Apply(table.Value.Schema, OriginOf(table.Value)?.Statements ?? normal, at),
-                   Applied = isGroup ? table.Value.Park!.Reached : at,
-                   Park = null,
-               }),
+            .. from name in names
+               let table = done.Tables[name]
+               select KeyValuePair.Create(name, table with { Applied = isGroup ? table.Park!.Reached : at, Park = null }),
         ];
-        SyncState done = state with { Wait = wait with { Operation = operation } };
-        return new SyncStep(isGroup ? GoBack(done, passed) : done with { Tables = done.Tables.SetItems(passed) })
+        DdlOrigin? origin = OriginOf(wait.Table) is { } written
+            ? WithKeys(written with { IsAlone = isAlone }, wait.Table, state.Tables[wait.Table].Schema)
+            : null;
+        return new SyncStep(isGroup ? Parks.GoBack(done, passed) : done with { Tables = done.Tables.SetItems(passed) })
         {
             Ddls =
             [
                 .. wait.Ddls.Except(executed, StringComparer.Ordinal)
                     .Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt, IsSkipped: true)),
-                .. executed.Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt)
-                {
-                    Origin = OriginOf(state.Tables[wait.Table]),
-                }),
+                .. executed.Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt) { Origin = origin }),
             ],
         };
     }
 
+    /// <summary>Tells the target which of its foreign keys are the shard's, and that they need their indexes.</summary>
+    private DdlOrigin WithKeys(DdlOrigin origin, TableName name, TableSchema before)
+    {
+        TableSchema routed = Merges.Routed(name, before);
+        return routed.ForeignKeys.IsEmpty
+            ? origin
+            : origin with { Mirror = new(routed, Alteration.Of(origin.Statements, before).AllParts) };
+    }
+
     /// <summary>Optimistic: the table stays before the DDL, and the others go on.</summary>
-    private static SyncStep Leave(SyncState state, DdlWait wait, long operation)
+    private SyncStep Leave(SyncState state, DdlWait wait, long operation)
     {
         SyncTable table = state.Tables[wait.Table];
-        return new SyncStep(state with
+        SyncState parked = state with
         {
             Wait = wait with { Operation = operation },
             Tables = state.Tables.SetItem(wait.Table, table with
@@ -152,29 +264,7 @@ internal sealed partial class SyncCore
                 Park = new SyncPark($"waits at \"{string.Join("; ", wait.Ddls)}\" until another shard of {wait.Target} "
                     + "has done the same"),
             }),
-        });
-    }
-
-    /// <summary>Goes back to where the first of some tables was left behind (W7). All others remember how far they are.
-    /// </summary>
-    private static SyncState GoBack(SyncState state, KeyValuePair<TableName, SyncTable>[] freed)
-    {
-        LogPosition now = state.Cursor;
-        var tables = state.Tables.ToBuilder();
-        foreach ((TableName name, SyncTable table) in state.Tables)
-        {
-            if (table.Park is null && table.Applied < now)
-            {
-                tables[name] = table with { Applied = now };
-            }
-        }
-
-        foreach ((TableName name, SyncTable table) in freed)
-        {
-            tables[name] = table;
-        }
-
-        LogPosition first = freed.Min(table => table.Value.Applied);
-        return state with { Tables = tables.ToImmutable(), Cursor = first < now ? first : now };
+        };
+        return new SyncStep(Parks.HoldWith(parked, wait.Table, state.Asked, state.Cursor));
     }
 }

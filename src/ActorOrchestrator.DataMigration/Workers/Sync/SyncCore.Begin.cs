@@ -13,13 +13,16 @@ internal sealed partial class SyncCore
     /// <param name="tables">All tables there, also those that are not moved.</param>
     public SyncStep Begin(SyncUnit unit, LogPosition place, IEnumerable<KeyValuePair<TableName, TableSchema>> tables)
     {
-        var nothing = new SyncState(unit, place) { Life = config.Life };
+        // Without a copy, the target has the earlier rows of all shards already.
+        bool asks = config.HasMembership && unit is SyncUnit.Dump;
+        var nothing = new SyncState(unit, place) { Life = config.Life, IsAsking = asks };
         SyncState state = Force(nothing with
         {
             Tables = tables.Where(table => Route(table.Key) is not null).ToImmutableSortedDictionary(
                 table => table.Key,
                 table => new SyncTable(Route(table.Key)!.Value, Mergeable(table.Value))
                 {
+                    IsOutside = asks,
                     IsComplete = unit is SyncUnit.Sync
                         ? place == LogPosition.Start || place.Transaction > 0
                         : config.Settings.Where is null || !Flavors.IsServer(config.Flavor),
@@ -72,7 +75,7 @@ internal sealed partial class SyncCore
                where table.Value.Park is { Ddls.IsEmpty: false } park && replaced.At(park.Reached) is not null
                select KeyValuePair.Create(table.Key, table.Value with { Park = null }),
         ];
-        state = Settle(free is [] || state.Wait is not null ? state : GoBack(state, free));
+        state = Settle(free is [] || state.Wait is not null ? state : Parks.GoBack(state, free));
         return new SyncStep(state) { Ddls = Creations(stored, state) };
     }
 
@@ -89,7 +92,7 @@ internal sealed partial class SyncCore
         // Its children could not have their foreign keys until now.
         IEnumerable<DdlChange> children =
             from child in state.Tables
-            where !child.Value.IsDropped && Keys.Kept(child.Key, child.Value.Schema.ForeignKeys)
+            where child.Value is { IsDropped: false, IsOutside: false } && Keys.Kept(child.Key, child.Value.Schema.ForeignKeys)
                 .Any(key => key.Cascades && added.Target.Equals(key.Parent))
             select CreationOf(state, child.Key);
         return new SyncStep(step.State with { Tables = step.State.Tables.SetItem(table, added) })
@@ -103,7 +106,8 @@ internal sealed partial class SyncCore
     [
         .. from table in after.Tables
            let target = table.Value.Target
-           where !table.Value.IsDropped && !(before.Tables.GetValueOrDefault(table.Key) is { IsDropped: false } old
+           where table.Value is { IsDropped: false, IsOutside: false }
+               && !(before.Tables.GetValueOrDefault(table.Key) is { IsDropped: false } old
                && old.Target == target)
            select CreationOf(after, table.Key),
     ];
@@ -134,6 +138,6 @@ internal sealed partial class SyncCore
             Tables = state.Tables.SetItems(moved),
             Wait = state.Wait is { } wait && moved.Any(table => table.Key == wait.Table) ? null : state.Wait,
         };
-        return free is [] ? next : GoBack(next, free);
+        return free is [] ? next : Parks.GoBack(next, free);
     }
 }

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Changes;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -77,8 +78,8 @@ internal sealed partial class SyncCore
             {
                 (null, not (DdlKind.CreateTable or DdlKind.DropTable)) => state.Awaited.Contains(name),
                 ({ Pending.IsBegun: false }, null) => ddl.IsUnreadable,
-                ({ Pending: { IsBegun: false, IsOrdered: true } }, DdlKind.AlterTable) =>
-                    !IsSharded && ddl.IsUnreadable,
+                ({ Pending.IsBegun: false }, DdlKind.AlterTable) when IsSharded => ddl.ChangesUnloggedRows,
+                ({ Pending: { IsBegun: false, IsOrdered: true } }, DdlKind.AlterTable) => ddl.IsUnreadable,
                 _ => false,
             });
     }
@@ -87,6 +88,11 @@ internal sealed partial class SyncCore
     {
         string position = $"{ddl.End}";
         Sifted sifted = Sieve.Sift(after, ddl, replaced.At(ddl.End));
+        if (config.HasMembership && Parks.TryHoldBefore(sifted.State, ddl, sifted.Parts) is { } held)
+        {
+            return new SyncStep(held);
+        }
+
         if (sifted.Online is var (real, written))
         {
             return Alter(state, sifted.State, ddl, real, new DdlOrigin(written, IsSpread: true));
@@ -118,7 +124,7 @@ internal sealed partial class SyncCore
         }
 
         Take(IsSharded
-            ? new SyncStep(Renaming.RenameShards(step.State, ddl.End, moves))
+            ? new SyncStep(new ShardRenaming(config, Merges, Parks, Route).Rename(step.State, ddl.End, moves))
             : new Renaming(Route).Rename(step.State, ddl, moves));
         return ReferenceEquals(step.State.Tables, after.Tables) ? step : step with { State = Settle(step.State) };
     }
@@ -150,6 +156,9 @@ internal sealed partial class SyncCore
 
         string? WhyNot((TableName From, TableName To) move) => move switch
         {
+            _ when config.HasMembership && sifted.Unheeded is null => state.Tables.ContainsKey(move.From)
+                ? null
+                : $"{move.From} becomes {move.To}, but its rows were never migrated.",
             _ when !ShardColumns.Of(config, move.From).SequenceEqual(ShardColumns.Of(config, move.To)) =>
                 $"{move.From} becomes {move.To}, but its rows in the target have the old name in a column.",
             _ when IsMirrored => renaming.WhyNot(state, move.From, move.To),
@@ -173,14 +182,29 @@ internal sealed partial class SyncCore
             case DdlKind.DropTable when after.Tables.GetValueOrDefault(name) is not { IsDropped: false }:
                 return new SyncStep(after with { Uncopied = after.Uncopied.Remove(name) });
             case DdlKind.DropTable or DdlKind.DropSchema:
-                return new(Tracking.Drop(after, name, ddl.End)) { Ddls = Changes([part], target, ddl, IsSharded) };
+                after = Tracking.Drop(Removed(after, name, "dropped", isGone: true, ddl.End), name, ddl.End);
+                return new SyncStep(after) { Ddls = Changes([part], target, ddl, IsSharded) };
             case DdlKind.TruncateTable:
+                after = Removed(after, name, "truncated", isGone: false, ddl.End);
                 return new SyncStep(after) { Ddls = Changes([part], target, ddl, IsSharded) };
             default:
                 // A table that is further than the statement has seen it before, and with it it was executed.
                 bool isReadAgain = state.Tables.Values.Any(table => table.Park is null && table.Applied >= ddl.End);
                 return new SyncStep(after) { Ddls = isReadAgain ? [] : Changes([part], target, ddl, origin: origin) };
         }
+    }
+
+    /// <summary>A statement that deletes the rows of shards is never executed, because the target has others too.
+    /// </summary>
+    /// <param name="name">A table, or a whole database.</param>
+    private SyncState Removed(SyncState state, TableName name, string what, bool isGone, LogPosition at)
+    {
+        IEnumerable<TableName> shards =
+            from table in state.Tables
+            where IsSharded && (table.Key == name || table.Key with { Table = "" } == name)
+                && !table.Value.IsDropped && Tracking.IsNext(table.Value, at)
+            select table.Key;
+        return shards.Aggregate(state, (before, shard) => Merges.Remove(before, shard, what, isGone, at));
     }
 
     private SyncStep Alter(SyncState state, SyncState after, LogEvent.Ddl ddl, TableName name, DdlOrigin origin)
@@ -199,9 +223,16 @@ internal sealed partial class SyncCore
         ImmutableArray<DdlStatement> parts = Passing(name, table.Schema, ddl, origin,
         [
             .. change.Parts.Where(part => part is not ForeignKeyChange),
-            .. Mirror?.ForeignKeyChanges(name, table.Schema, altered, change.Parts) ?? [],
+            .. KeyChanges?.ForeignKeyChanges(name, table.Schema, altered, change.Parts) ?? [],
         ]);
-        parts = IsMirrored ? parts : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(parts).ToImmutableArray());
+        if (config.HasMembership && parts is [ChangePartitions { RemovesRows: true }]
+            && (config.Settings.FollowShards || !MergeRules.HasRowsInTarget(table)))
+        {
+            return new SyncStep(Settle(Removed(after, name, "emptied in part", isGone: false, ddl.End)));
+        }
+
+        parts = IsMirrored ? parts : LoggedDdl.At<ImmutableArray<DdlStatement>>(
+            ddl.End, () => [.. DdlStatement.WithoutDetails(parts), .. parts.OfType<ForeignKeyChange>()]);
         if (IsMirrored && ddl.Session is not null)
         {
             TableSchema routed = table.Schema.WithForeignKeys(Keys.Kept(name, table.Schema.ForeignKeys));
@@ -211,7 +242,8 @@ internal sealed partial class SyncCore
         ImmutableArray<string> texts = [.. parts.Select(part => part.ToSql(table.Target))];
         return (parts.IsEmpty ? ShardMode.None : config.ShardMode) switch
         {
-            ShardMode.Pessimistic => new SyncStep(Settle(Reach(after, name, table, ddl, texts, origin))),
+            not ShardMode.None when table.IsOutside => Alone(),
+            ShardMode.Pessimistic => Reach(after, name, table, ddl, texts, origin),
 
             // The event stays ahead of the cursor: what is answered decides whether the table passes it.
             ShardMode.Optimistic => new(state with { Wait = Ask(name, table, ddl.End, texts), Asked = origin }),
@@ -223,6 +255,12 @@ internal sealed partial class SyncCore
                 Ddls = Changes(parts, table.Target, ddl, origin: origin),
             },
         };
+
+        SyncStep Alone()
+        {
+            SyncState passed = Passed(after, name, texts, origin.Statements, ddl.End);
+            return new SyncStep(MergeRules.Announce(passed, name, passed.Tables[name]));
+        }
     }
 
     /// <summary>The parts of an ALTER TABLE that filters let through.</summary>
@@ -270,7 +308,7 @@ internal sealed partial class SyncCore
         }
 
         TableName target = Route(name)!.Value;
-        if (Group(after, target).Any(member => member.Value.Park is { Ddls.IsEmpty: false }))
+        if (!config.HasMembership && Group(after, target).Any(member => member.Value.Park is { Ddls.IsEmpty: false }))
         {
             throw LoggedDdl.Refused(
                 "AO-DDL-5009",
@@ -284,13 +322,22 @@ internal sealed partial class SyncCore
         TableSchema schema = IsMirrored && ddl.Session is { } session
             ? LoggedDdl.At(ddl.End, () => KeyResolver.Resolve(create, session))
             : create.Schema;
-        return Add(after, name, target, schema, ddl);
+        return Add(after, name, target, schema, ddl, isBlank: IsSharded && !create.IfMissing);
     }
 
     // The statement is null for a table that the source has described.
-    private SyncStep Add(SyncState state, TableName name, TableName target, TableSchema schema, LogEvent.Ddl? ddl)
+    private SyncStep Add(
+        SyncState state, TableName name, TableName target, TableSchema schema, LogEvent.Ddl? ddl, bool isBlank = false)
     {
-        var table = new SyncTable(target, KeyTracking.Complete(state, name, Mergeable(schema))) { IsComplete = true };
+        var table = new SyncTable(target, KeyTracking.Complete(state, name, Mergeable(schema)))
+        {
+            IsComplete = true,
+            IsBlank = isBlank,
+        };
+        if (config.HasMembership && ddl is not null)
+        {
+            return new SyncStep(MergeRules.AnnounceNew(state, name, table with { IsBlank = true }));
+        }
 
         // The text is printed again, in the default mode and with all that was implied.
         DdlSession? session = ddl?.Session is { } own ? own with { SqlMode = 0, ImplicitTimestamps = false } : null;

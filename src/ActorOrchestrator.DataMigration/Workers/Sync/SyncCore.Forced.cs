@@ -24,7 +24,7 @@ internal sealed partial class SyncCore
         return next with { Forced = [.. forced.Select(schema => schema.Revision)] };
     }
 
-    private static SyncState Force(SyncState state, TableName name, TableName target, TableSchema schema)
+    private SyncState Force(SyncState state, TableName name, TableName target, TableSchema schema)
     {
         SyncTable before = state.Tables.GetValueOrDefault(name) ?? new SyncTable(target, schema);
 
@@ -39,6 +39,6 @@ internal sealed partial class SyncCore
         // A table that was left before a DDL comes to it again: with another schema it may get another answer.
         return before.Park is null
             ? state with { Tables = state.Tables.SetItem(name, after) }
-            : GoBack(state, [new(name, after)]);
+            : Parks.GoBack(state, [new(name, after)]);
     }
 }

@@ -1,4 +1,3 @@
-using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 
@@ -12,8 +11,9 @@ internal sealed partial class SyncCore
     private Dictionary<TableName, KeyTie> _ties = [];
 
     /// <summary>Null unless the target mirrors the tables of a server.</summary>
-    public KeyMirror? Mirror =>
-        field ??= IsMirrored && Flavors.IsServer(config.Flavor) ? new KeyMirror(config, Keys, _filter) : null;
+    public KeyMirror? Mirror => IsMirrored ? KeyChanges : null;
+
+    private KeyMirror? KeyChanges => field ??= config.IsBetweenServers ? new KeyMirror(config, Keys, _filter) : null;
 
     private KeyRules Keys => field ??= new KeyRules(config, Route);
 

@@ -2,6 +2,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 using ActorOrchestrator.DataMigration.Workers.Copying;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -32,6 +33,10 @@ internal sealed partial class SyncCore(
 
     private readonly RowFitter _unfiltered = new(config, new ValueFilter([], config.Matching));
 
+    public ParkedTables Parks => field ??= new ParkedTables(Keys, Route);
+
+    public MergeRules Merges => field ??= new MergeRules(config, Keys, Parks);
+
     /// <summary>Takes the next event.</summary>
     /// <exception cref="RunnerException">The event cannot be applied.</exception>
     public SyncStep Next(SyncState state, LogEvent next) => next switch
@@ -46,7 +51,8 @@ internal sealed partial class SyncCore(
     /// <exception cref="RunnerException">They cannot be applied.</exception>
     public bool TakesRun(SyncState state, LogEvent.Row run)
     {
-        if (!TryFind(state, run.Table, out SyncTable? table) || table is not { IsDropped: false, Park: null })
+        if (!TryFind(state, run.Table, out SyncTable? table) || table is not { IsDropped: false, Park: null }
+            || table is { IsBlank: true } or { IsOutside: true })
         {
             return false;
         }
@@ -63,7 +69,7 @@ internal sealed partial class SyncCore(
     /// <summary>See <see cref="ISourceTracker.Find"/>.</summary>
     public TableSchema? SchemaOfRow(SyncState state, TableName name, LogPosition end)
     {
-        if (TryFind(state, name, out SyncTable? table) && !(table.IsDropped && end > table.Applied))
+        if (TryFind(state, name, out SyncTable? table) && !(table.IsDropped && Tracking.IsNext(table, end)))
         {
             return table.Park is null && end > table.Applied ? table.Schema : null;
         }
@@ -105,12 +111,22 @@ internal sealed partial class SyncCore(
             return new SyncStep(LeaveOut(Behind(state, row), row));
         }
 
-        if (!TryFind(state, row.Table, out SyncTable? table) || (table.IsDropped && row.End > table.Applied))
+        if (!TryFind(state, row.Table, out SyncTable? table) || (table.IsDropped && Tracking.IsNext(table, row.End)))
         {
             return Route(row.Table) is null ? new SyncStep(Behind(state, row)) : throw Unknown(row.Table, row.End);
         }
 
         if (!isDumped && !Tracking.IsNext(table, row.End))
+        {
+            return new SyncStep(Behind(state, row));
+        }
+
+        if (table.IsBlank)
+        {
+            return OnRow(Merges.Fill(state, KnownTables.FindOfRow(state.Tables, row.Table)), row);
+        }
+
+        if (table.IsOutside)
         {
             return new SyncStep(Behind(state, row));
         }

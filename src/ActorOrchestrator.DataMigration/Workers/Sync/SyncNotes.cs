@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
@@ -12,6 +13,8 @@ internal static class SyncNotes
     private const string Uncopied = "uncopied";
     private const string Table = "table/";
     private const string Indexes = "indexes/";
+    private const string Remains = "remains/";
+    private const string Trails = "trail/";
 
     /// <returns>Null if there are none.</returns>
     public static SyncState? Read(ImmutableSortedDictionary<string, string> notes)
@@ -24,8 +27,11 @@ internal static class SyncNotes
         return JsonSerializer.Deserialize(whole, SyncJson.Default.SyncState)! with
         {
             Memory = DdlMemory.Read(notes),
-            Indexes = notes.Where(note => note.Key.StartsWith(Indexes, StringComparison.Ordinal))
-                .ToImmutableSortedDictionary(note => TableName.Parse(note.Key[Indexes.Length..]), note => note.Value),
+            Indexes = ByTable(notes, Indexes),
+            FormerTrails = ByTable(notes, Trails),
+            Remains = notes.Where(note => note.Key.StartsWith(Remains, StringComparison.Ordinal))
+                .Select(note => JsonSerializer.Deserialize(note.Value, SyncJson.Default.Remains)!)
+                .ToImmutableSortedDictionary(remains => remains.Target, remains => remains),
             Uncopied = notes.TryGetValue(Uncopied, out string? names)
                 ? [.. JsonSerializer.Deserialize(names, SyncJson.Default.TableNameArray)!]
                 : ImmutableSortedSet<TableName>.Empty,
@@ -67,17 +73,33 @@ internal static class SyncNotes
             notes.Add(new(Uncopied, now.Uncopied.IsEmpty ? null : names));
         }
 
-        if ((stored?.Indexes ?? now.Indexes.Clear()) is var owed && !ReferenceEquals(owed, now.Indexes))
-        {
-            notes.AddRange(
-                from target in owed.Keys.Union(now.Indexes.Keys)
-                let sql = now.Indexes.GetValueOrDefault(target)
-                where !ReferenceEquals(sql, owed.GetValueOrDefault(target))
-                select KeyValuePair.Create($"{Indexes}{target}", sql));
-        }
-
+        notes.AddRange(Changes(Indexes, stored?.Indexes, now.Indexes, static sql => sql));
+        notes.AddRange(Changes(Trails, stored?.FormerTrails, now.FormerTrails, static trail => trail));
+        notes.AddRange(Changes(
+            Remains, stored?.Remains, now.Remains, static one => JsonSerializer.Serialize(one, SyncJson.Default.Remains)));
         notes.AddRange(now.Memory.ChangesSince(stored?.Memory ?? DdlMemory.Empty));
         return notes.DrainToImmutable();
+    }
+
+    private static ImmutableSortedDictionary<TableName, string> ByTable(
+        ImmutableSortedDictionary<string, string> notes, string prefix) =>
+        notes.Where(note => note.Key.StartsWith(prefix, StringComparison.Ordinal))
+            .ToImmutableSortedDictionary(note => TableName.Parse(note.Key[prefix.Length..]), note => note.Value);
+
+    private static IEnumerable<KeyValuePair<string, string?>> Changes<T>(
+        string prefix, ImmutableSortedDictionary<TableName, T>? stored, ImmutableSortedDictionary<TableName, T> now,
+        Func<T, string> write)
+        where T : class
+    {
+        stored ??= now.Clear();
+        foreach (TableName table in ReferenceEquals(stored, now) ? [] : stored.Keys.Union(now.Keys))
+        {
+            T? value = now.GetValueOrDefault(table);
+            if (!ReferenceEquals(value, stored.GetValueOrDefault(table)))
+            {
+                yield return new($"{prefix}{table}", value is null ? null : write(value));
+            }
+        }
     }
 }
 
@@ -89,6 +111,7 @@ internal static class SyncNotes
     Converters = [typeof(TableSchemaJson), typeof(LogPositionJson)])]
 [JsonSerializable(typeof(SyncState))]
 [JsonSerializable(typeof(SyncTable))]
+[JsonSerializable(typeof(Remains))]
 [JsonSerializable(typeof(GhostRun))]
 [JsonSerializable(typeof(TableName[]))]
 internal sealed partial class SyncJson : JsonSerializerContext;

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 using ActorOrchestrator.DataMigration.Workers.Copying;
@@ -51,6 +52,37 @@ internal sealed record SyncState(
     /// log has reached the present one. Not stored: each runner finds them again.</summary>
     [JsonIgnore]
     public ImmutableSortedSet<TableName> Awaited { get => field ?? ImmutableSortedSet<TableName>.Empty; init; }
+
+    /// <summary>By merged table. They have notes of their own.</summary>
+    [JsonIgnore]
+    public ImmutableSortedDictionary<TableName, Remains> Remains
+    {
+        get => field ?? ImmutableSortedDictionary<TableName, Remains>.Empty;
+        init;
+    }
+
+    /// <summary>Of shards that were dropped or renamed. The next table of such a name continues the trail, so it is not
+    /// merged with the earlier tables of other shards. They have notes of their own.</summary>
+    [JsonIgnore]
+    public ImmutableSortedDictionary<TableName, string> FormerTrails
+    {
+        get => field ?? ImmutableSortedDictionary<TableName, string>.Empty;
+        init;
+    }
+
+    /// <summary>The only target whose lock it may enter now; see <see cref="DdlAnswer.Yield"/>.</summary>
+    [JsonIgnore]
+    public TableName? Preferred { get; init; }
+
+    /// <inheritdoc cref="RunnerStatus.YieldedAt"/>
+    [JsonIgnore]
+    public long YieldedAt { get; init; }
+
+    /// <summary>Grows with each change that would outdate an order of the leader about merged tables.</summary>
+    public long Ticket { get; init; }
+
+    /// <summary>Whether it takes no events until the leader has answered its ticket.</summary>
+    public bool IsAsking { get; init; }
 
     /// <summary>Which life of the task this is.</summary>
     public long Life { get; init; }
@@ -134,6 +166,16 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
     /// <summary>Null unless a copy in rounds still owes rows of it.</summary>
     public PendingCopy? Pending { get; init; }
 
+    /// <summary>Whether it is a shard that does not write to its target; see <see cref="Merging.MergeRules"/>.
+    /// </summary>
+    public bool IsOutside { get; init; }
+
+    /// <summary>Whether it is a shard that the log has created, and that has never had a row.</summary>
+    public bool IsBlank { get; init; }
+
+    /// <summary>Of a shard; see <see cref="ShardDdl.DdlTrail"/>.</summary>
+    public string? Trail { get; init; }
+
     /// <summary>Whether its target did not exist before the task copied it.</summary>
     public bool IsOwn { get; init; }
 
@@ -169,6 +211,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 /// <param name="Reason">For people.</param>
 internal sealed record SyncPark(string Reason)
 {
+    /// <summary>Whether it waits for another table of its source, and not for a lock.</summary>
+    public bool IsHeld { get; init; }
+
     /// <summary>Pessimistic: behind the DDL that it has reached.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LogPosition Reached { get; init; } = LogPosition.Start;

@@ -21,7 +21,8 @@ internal sealed class IndexDraft(TableSchema target, TableSchema source)
     /// <summary>Gives a temporary index to each foreign key that has lost its last one, and removes those that are no
     /// longer needed. Some sources allow that loss while their checks are off, and a doubtful name can lead to it. The
     /// target would refuse the statement, or the next cascade.</summary>
-    public TableSchema WithStandIns(TableSchema table, IEnumerable<ForeignKey> keys)
+    /// <param name="target">The table as the server has it.</param>
+    public static TableSchema WithStandIns(TableSchema table, IEnumerable<ForeignKey> keys, TableSchema target)
     {
         List<IndexSchema> indexes = [.. table.Indexes.Where(index => !IsStandIn(index))];
         foreach (ForeignKey key in keys.Where(key => !indexes.Exists(key.IsServedBy)))

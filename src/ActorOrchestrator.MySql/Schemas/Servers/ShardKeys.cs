@@ -22,7 +22,11 @@ internal sealed record ShardKeys(ImmutableArray<string> Columns)
 
     /// <summary>The table that is created for a shard.</summary>
     public TableSchema Extend(TableSchema shard) =>
-        Columns.IsEmpty ? shard : AddTo(shard).With([.. shard.Indexes.Select(Extend)]);
+        Columns.IsEmpty ? shard : IndexDraft.WithStandIns(
+            AddTo(shard).With([.. shard.Indexes.Select(Extend)]), shard.ForeignKeys.Where(AreIn), shard);
+
+    /// <summary>Whether a foreign key includes them. No index of a shard serves it then.</summary>
+    public bool AreIn(ForeignKey key) => key.Columns.Intersect(Columns, StringComparer.Ordinal).Any();
 
     public IndexSchema Extend(IndexSchema index) => index.IsUnique
         ? index with

@@ -92,8 +92,11 @@ internal sealed class TableDraft(
     {
         IEnumerable<ForeignKey> kept = After.ForeignKeys.ExceptBy(
             DroppedKeys.Select(key => key.Name), key => key.Name, StringComparer.Ordinal);
-        After = _indexes?.WithStandIns(After, kept.Concat(AddedKeys.Where(key => Before.Indexes.Any(key.IsServedBy))))
-            ?? After;
+        IEnumerable<ForeignKey> added = AddedKeys.Where(key => Shards.AreIn(key) || Before.Indexes.Any(key.IsServedBy));
+        if (_indexes is not null || AddedKeys.Any(Shards.AreIn))
+        {
+            After = IndexDraft.WithStandIns(After, kept.Concat(added), Before);
+        }
     }
 
     /// <summary>Makes room for the rows of another table. Nothing is taken away: a person may have made this one.

@@ -51,8 +51,9 @@ internal sealed class ChangeScene(LocalServer server, ShardMode mode) : IDisposa
             || await server.ScalarAsync($"SELECT COUNT(*) FROM down.beat WHERE n = {_epoch}") is "0"))
         {
             patience.Token.ThrowIfCancellationRequested();
-            outcome = runner.Status.Ddl is { } wait
-                ? await runner.AnswerAsync(Yes(wait), patience.Token)
+            DdlAnswer? answer = runner.Status.Ddl is { } wait ? Yes(wait) : Source.LoneLeader.Admit(runner.Status);
+            outcome = answer is not null
+                ? await runner.AnswerAsync(answer, patience.Token)
                 : await runner.StepAsync(patience.Token);
         }
 

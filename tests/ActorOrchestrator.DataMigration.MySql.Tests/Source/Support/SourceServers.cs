@@ -27,6 +27,10 @@ public sealed class SourceServerUsers : ICollectionFixture<SourceServers>;
 [CollectionDefinition(nameof(Verifiers))]
 public sealed class Verifiers : ICollectionFixture<SourceServers>;
 
+/// <summary>They mostly wait for their clusters, so they run beside the others too.</summary>
+[CollectionDefinition(nameof(Mergers))]
+public sealed class Mergers : ICollectionFixture<SourceServers>;
+
 /// <summary>They run alone, because they measure the memory of the process.</summary>
 [CollectionDefinition(nameof(HeapSamplers), DisableParallelization = true)]
 public sealed class HeapSamplers : ICollectionFixture<SourceServers>;

@@ -126,7 +126,7 @@ internal sealed class Subtask : IAsyncDisposable
 
     public async Task RunUntilAsync(Func<StepOutcome, bool> isThere)
     {
-        while (await Runner.StepAsync(_deadline.Token) is var outcome && !isThere(outcome))
+        while (await StepAsync() is var outcome && !isThere(outcome))
         {
             Assert.False(outcome is StepOutcome.Failed or StepOutcome.Finished or StepOutcome.Waiting, $"{outcome}");
             AfterStep();
@@ -203,6 +203,14 @@ internal sealed class Subtask : IAsyncDisposable
 
     private static DatabaseServer AddressOf(LocalServer server) =>
         new(server.Host, server.Port, server.User) { Password = new Secret(server.Password) };
+
+    private async Task<StepOutcome> StepAsync()
+    {
+        StepOutcome outcome = await Runner.StepAsync(_deadline.Token);
+        return outcome is not StepOutcome.Failed && LoneLeader.Admit(Status) is { } answer
+            ? await Runner.AnswerAsync(answer, _deadline.Token)
+            : outcome;
+    }
 
     private async Task<StepOutcome> RunToEndAsync()
     {

@@ -16,6 +16,8 @@ namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 /// </summary>
 internal sealed class LockPlay
 {
+    private const string Start = "ALTER TABLE `db`.`t` ";
+
     private static readonly LockId Id = new("task", new TableName("db", "t"));
 
     // What each table looks like upstream, at the place up to which it is applied.
@@ -32,6 +34,8 @@ internal sealed class LockPlay
             play.Line(line);
         }
     }
+
+    private static string Specification(string ddl) => ddl[Start.Length..].Replace("`", "", StringComparison.Ordinal);
 
     private static ShardTableId TableOf(string name) => new(Id.Task, "s1", "db", name);
 
@@ -93,11 +97,11 @@ internal sealed class LockPlay
         var after = ImmutableArray.CreateBuilder<TableSchema>();
         foreach (string ddl in ddls)
         {
-            DdlStatement statement = Assert.Single(DdlStatement.Parse($"ALTER TABLE db.t {ddl}"));
+            DdlStatement statement = Assert.Single(DdlStatement.Parse(Start + ddl));
             after.Add(statement.Apply(after.LastOrDefault() ?? before)!);
         }
 
-        return new ShardChange([.. ddls], before, after.ToImmutable());
+        return new ShardChange([.. ddls.Select(ddl => Start + ddl)], before, after.ToImmutable());
     }
 
     private void Tell(string table, ShardChange change, string claims, string line)
@@ -120,7 +124,7 @@ internal sealed class LockPlay
             Assert.True(
                 Holds(claim, change, told, old),
                 $"{line}\nclaims for {table}: {claim}\nbut it is {told.Stage} {told.Message}\n"
-                + $"[{string.Join(", ", told.Ddls)}], cols {string.Join(' ', told.Columns)}, "
+                + $"[{string.Join("; ", told.Ddls.Select(Specification))}], cols {string.Join(' ', told.Columns)}, "
                 + $"redirects {Redirected(old)}, un-ready {Behind}");
         }
     }
@@ -140,7 +144,7 @@ internal sealed class LockPlay
         "detected" => told.Stage is ConflictStage.Detected
             && told.Message.StartsWith("AO-DDL-5103", StringComparison.Ordinal),
         "synced" => _lock.Remaining.IsEmpty,
-        ['[', .. var ddls, ']'] => told.Stage is ConflictStage.None && told.Ddls.SequenceEqual([ddls]),
+        ['[', .. var ddls, ']'] => told.Stage is ConflictStage.None && told.Ddls.Select(Specification).SequenceEqual(ddls.Split("; ")),
         ['5', ..] => told.Stage is ConflictStage.Error
             && told.Message.StartsWith($"AO-DDL-{claim}", StringComparison.Ordinal)
             && ReferenceEquals(_lock.Dropped, old.Dropped),

@@ -140,7 +140,7 @@ internal sealed class OptimistWorld : IReactor
         {
             var work = new WorkerTick(Keys, source, "1", snapshot, context, CrewStatus.None);
             var shard = new ShardId("task", source);
-            foreach (DdlAnswer answer in TableKeeping.Register(work, shard, log.Status)
+            foreach (DdlAnswer answer in TableKeeping.Register(work, shard, ShardMode.Optimistic, log.Status)
                 ? OptimistShard.Speak(work, shard, log.Status)
                 : [])
             {

@@ -96,10 +96,10 @@ internal static class ResultTable
         [19] = """
             2 tables ()
             t1: ADD c1 VARCHAR(4) => emits
-            t2: ADD c1 VARCHAR(5) => 5105
+            t2: ADD c1 VARCHAR(5) => [ADD c1 VARCHAR(5); MODIFY COLUMN c1 VARCHAR(5) CHARACTER SET utf8mb4]
             2 tables ()
             t1: ADD c1 VARCHAR(5) => emits
-            t2: ADD c1 VARCHAR(4) => 5105
+            t2: ADD c1 VARCHAR(4) => [ADD c1 VARCHAR(4); MODIFY COLUMN c1 VARCHAR(5) CHARACTER SET utf8mb4]
             """,
         [20] = """
             2 tables (b INT, c INT)
@@ -128,7 +128,7 @@ internal static class ResultTable
             2 tables (a INT)
             t1: RENAME COLUMN a TO b => skip
             t2: ADD b INT => emits
-            t2: DROP a => emits, cols a, redirects t1, synced
+            t2: DROP a => [], cols a
             """,
         [24] = """
             2 tables (a INT)
@@ -154,13 +154,13 @@ internal static class ResultTable
         [28] = """
             2 tables ()
             t1: ADD c INT => emits
-            t2: ADD c INT DEFAULT 5 => emits, un-ready t1
+            t2: ADD c INT DEFAULT 5 => [ADD c INT DEFAULT 5; MODIFY COLUMN c INT DEFAULT 5], un-ready t1
             """,
         [29] = """
             2 tables ()
             t1: ADD c INT => emits
-            t2: ADD c BIGINT => 5105
             t2: ADD c INT UNSIGNED => detected
+            t2: ADD c BIGINT => [ADD c BIGINT; MODIFY COLUMN c BIGINT]
             """,
         [30] = """
             2 tables ()
@@ -185,7 +185,7 @@ internal static class ResultTable
         [34] = """
             2 tables ()
             t1: ADD c INT => emits
-            t2: ADD c INT NOT NULL DEFAULT 0 => emits, un-ready t1 t2
+            t2: ADD c INT NOT NULL DEFAULT 0 => [ADD c INT NOT NULL DEFAULT 0; MODIFY COLUMN c INT DEFAULT 0]
             """,
         [35] = """
             2 tables (a INT, z INT)

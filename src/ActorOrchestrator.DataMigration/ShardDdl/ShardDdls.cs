@@ -1,0 +1,104 @@
+using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.MySql.Schemas.Lattice;
+
+namespace ActorOrchestrator.DataMigration.ShardDdl;
+
+/// <summary>Says what the statements of one shard mean for a table that has the rows of others too. Each is in normal
+/// form, with one specification. Pure.</summary>
+internal static class ShardDdls
+{
+    /// <returns>Null if it is something else, or a later version has written what this one cannot read.</returns>
+    public static AlterTable? Read(string ddl)
+    {
+        try
+        {
+            return new WrittenDdl(ddl).Read() is [AlterTable part, ..] ? part : null;
+        }
+        catch (DdlException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether a table that has had them takes the rows of a shard that has not, and gives those the values
+    /// that they will get there.</summary>
+    public static bool IsAdditive(IEnumerable<string> ddls, TableSchema before) => ddls.Select(Read).All(
+        part => part is AddIndex { Index.IsUnique: false } || IsOptionalColumn(part, before) || IsIdle(part, before));
+
+    /// <summary>What a shard executes by itself if others have passed the statements without it.</summary>
+    /// <returns>Null if that could change the rows of the others, or would miss its own.</returns>
+    public static ImmutableArray<string>? Repeatable(IEnumerable<string> ddls, TableSchema before)
+    {
+        ImmutableArray<string?> changes =
+            [.. ddls.Where(ddl => !IsIdle(Read(ddl), before)).Select(ddl => Repeated(ddl, before))];
+        return changes.Contains(null) ? null : [.. changes.OfType<string>()];
+    }
+
+    public static bool ChangeOnlyIndexes(IEnumerable<string> ddls) => ddls.Select(Read).All(IsIndex);
+
+    /// <summary>Whether another shard has the result of statements, and so will never reach them.</summary>
+    public static bool AreNeedlessIn(TableSchema other, IEnumerable<string> ddls, TableSchema before)
+    {
+        AlterTable?[] changes = [.. ddls.Select(Read).Where(part => !IsIdle(part, before) && part is not ForeignKeyChange)];
+        return changes is not [] && Array.TrueForAll(changes, part => part?.Try(other).Effect is DdlEffect.AlreadyApplied);
+    }
+
+    /// <summary>Whether another shard has the name that the statements give a column.</summary>
+    public static bool HaveRenamedIn(TableSchema other, IEnumerable<string> ddls, TableSchema before) =>
+        RenamedColumns(ddls.Select(Read), before)
+            .Any(name => before.Column(name) is null && other.Column(name) is not null);
+
+    /// <summary>The new names of existing columns.</summary>
+    public static IEnumerable<string> RenamedColumns(IEnumerable<AlterTable?> parts, TableSchema before)
+    {
+        var origins = before.Columns.ToDictionary(column => column.Name, column => column.Name, StringComparer.Ordinal);
+        foreach (AlterTable? part in parts)
+        {
+            if (part is DropColumn drop)
+            {
+                origins.Remove(drop.Column);
+            }
+            else if (NamesOf(part) is var (from, to) && origins.Remove(from, out string? origin))
+            {
+                origins[to] = origin;
+            }
+        }
+
+        return origins.Where(column => !column.Key.Is(column.Value)).Select(column => column.Key);
+    }
+
+    public static bool Renames(AlterTable? part) => NamesOf(part) is var (from, to) && !from.Is(to);
+
+    private static (string From, string To)? NamesOf(AlterTable? part) => part switch
+    {
+        RenameColumn rename => (rename.Column, rename.To),
+        ModifyColumn change => (change.Column, change.Definition.Column.Name),
+        _ => null,
+    };
+
+    private static string? Repeated(string ddl, TableSchema before)
+    {
+        AlterTable? part = Read(ddl);
+        if (IsOptionalColumn(part, before) || IsIndex(part))
+        {
+            return ddl;
+        }
+
+        // Adding a column that exists only makes room for its values. The target may have more room already.
+        return part is ModifyColumn change && !Renames(change)
+            && SchemaLattice.Compare(change.Apply(before)!, before).Sign > 0
+                ? new AddColumn(change.Table, new(change.Definition.Column with { Default = null })).ToSql(change.Table)
+                : null;
+    }
+
+    private static bool IsIndex(AlterTable? part) =>
+        part is AddIndex { Index.IsPrimary: false } or DropIndex { Index: not IndexSchema.Primary };
+
+    private static bool IsOptionalColumn(AlterTable? part, TableSchema before) =>
+        part is AddColumn { Definition: { IsUnique: false, IsPrimary: false, Column: { MayBeLeftOut: true } column } }
+        && !DdlPlan.HasUnloggedValues(column, before, isSpread: true);
+
+    private static bool IsIdle(AlterTable? part, TableSchema before) =>
+        part is ModifyColumn or SetDefault or SetCharset && !Renames(part)
+        && part.Try(before).Effect is DdlEffect.AlreadyApplied;
+}

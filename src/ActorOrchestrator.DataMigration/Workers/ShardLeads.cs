@@ -1,0 +1,56 @@
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl;
+
+namespace ActorOrchestrator.DataMigration.Workers;
+
+/// <summary>Compares a shard that waits at a DDL with the other members of its merged table.</summary>
+internal static class ShardLeads
+{
+    /// <summary>Ends a wait for shards that may never come.</summary>
+    /// <param name="counts">Whether to look at the tables of a source.</param>
+    /// <returns>Null if it has to wait.</returns>
+    public static DdlAnswer? TryEndWait(
+        WorkerTick work, ShardId shard, RunnerStatus runner, ShardMode mode, Func<string, bool> counts)
+    {
+        DdlWait ddl = runner.Ddl!;
+        ShardTableRecord[] others = [.. OthersOf(work, shard, ddl, counts)];
+        if (others is [] || WaiterOf(runner) is not { } waiter)
+        {
+            return null;
+        }
+
+        if (VersionsOf(others).Any(other => other.HasPassed(waiter, ddl.Ddls, mode)))
+        {
+            return new DdlAnswer.Behind(ddl.Position);
+        }
+
+        IEnumerable<TrackedTable> waiting = runner.Tables
+            .Where(table => mode is ShardMode.Pessimistic
+                ? table.Value.Target == ddl.Target && !table.Value.IsOutside
+                : table.Key == ddl.Table)
+            .Select(table => table.Value);
+        return waiting.All(table => table.IsBlank) && Array.Exists(others, other => !other.IsBlank)
+            ? new DdlAnswer.StepOut(ddl.Position)
+            : null;
+    }
+
+    /// <summary>Whether another shard is still at a definition that the waiting one has left.</summary>
+    public static bool IsAnyBehind(WorkerTick work, ShardId shard, RunnerStatus runner) =>
+        WaiterOf(runner) is { Trail.Text: not null } waiter
+        && VersionsOf(OthersOf(work, shard, runner.Ddl!, counts: _ => true)).Any(other => other.IsBehind(waiter));
+
+    private static ShardVersion? WaiterOf(RunnerStatus runner) =>
+        ShardVersion.TryRead(runner.Ddl!.Before, runner.Tables.GetValueOrDefault(runner.Ddl.Table)?.Trail);
+
+    private static IEnumerable<ShardVersion> VersionsOf(IEnumerable<ShardTableRecord> records) =>
+        records.Select(record => (Schema: record.LockSchema ?? record.Schema, record.Trail)).Distinct()
+            .Select(version => ShardVersion.TryRead(version.Schema, version.Trail)).OfType<ShardVersion>();
+
+    private static IEnumerable<ShardTableRecord> OthersOf(
+        WorkerTick work, ShardId shard, DdlWait ddl, Func<string, bool> counts) =>
+        from entry in work.Snapshot.Entries(work.Keys.ShardTables, shard.Task)
+        let record = entry.Value.Value
+        where record.Target == ddl.Target && !record.IsOutside && counts(entry.Key.Source)
+            && entry.Key != TableKeeping.IdOf(shard, ddl.Table)
+        select record;
+}

@@ -1,0 +1,126 @@
+using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
+
+/// <summary>
+/// Goal: releases that reach one shard after the other end with the right rows, or with a warning that names the table.
+/// Method: short histories on two shards, each with a source of its own. A # stands for the shard's number.
+/// </summary>
+[Collection(nameof(Mergers))]
+[Trait(Tier.Name, TestServers.ContractTier)]
+public sealed class MergeContract(SourceServers servers)
+{
+    private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, a INT); INSERT t VALUES (#, #)";
+
+    [Theory]
+    [InlineData("pessimistic")]
+    [InlineData("optimistic")]
+    public Task A_shard_creates_fills_and_alters_a_table_after_the_other_has_done_so(string mode) =>
+        RunAsync($"shard-mode: {mode}", Table, async cluster =>
+        {
+            await ReleaseAsync(
+                cluster,
+                "CREATE TABLE n (id INT PRIMARY KEY, old INT); CREATE INDEX i ON n (old); INSERT n VALUES (#, 10#); "
+                + "ALTER TABLE n RENAME COLUMN old TO new; INSERT n VALUES (1#, 20#)");
+
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
+    public Task A_column_that_one_shard_widens_and_drops_keeps_the_values_of_the_other() =>
+        RunAsync("shard-mode: optimistic", Table, async cluster =>
+        {
+            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a BIGINT; ALTER TABLE t DROP a");
+            await cluster.RunAsync(1, "INSERT t VALUES (11, 11)");
+
+            await CatchUpAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: false);
+        });
+
+    [Fact]
+    public Task The_rows_of_a_truncated_shard_stay_with_a_warning_until_the_table_is_copied() =>
+        RunAsync("shard-mode: pessimistic", Table, async cluster =>
+        {
+            await cluster.RunAsync(0, "TRUNCATE t; INSERT t VALUES (10, 10)");
+            await CatchUpAsync(cluster);
+            Assert.Equal("0,1,10", await IdsAsync(cluster, "t"));
+            await cluster.AssertMergedAsync(isLevel: true);
+
+            await cluster.CopyAsync("t");
+            await CatchUpAsync(cluster);
+            Assert.Equal("1,10", await IdsAsync(cluster, "t"));
+            await RealTime.UntilAsync(async () => (await cluster.ReadAsync()).Subtasks.All(one => one.Warnings.IsEmpty));
+        });
+
+    [Fact]
+    public Task A_task_that_follows_its_shards_ends_with_only_the_renamed_table_and_its_key() => RunAsync(
+        "shard-mode: optimistic\nfollow-shards: true",
+        $"{Table}; CREATE TABLE c (id INT PRIMARY KEY, p INT, CONSTRAINT owner FOREIGN KEY (p) REFERENCES t (id) "
+        + "ON DELETE CASCADE); INSERT c VALUES (#, #)",
+        async cluster =>
+        {
+            await ReleaseAsync(cluster, "RENAME TABLE c TO d");
+
+            await cluster.AssertMergedAsync(isLevel: true);
+            Assert.Equal("d,t", await ListAsync(
+                $"TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = '{cluster.Name}'"));
+            Assert.Equal("owner", await ListAsync(
+                "CONSTRAINT_NAME FROM information_schema.REFERENTIAL_CONSTRAINTS "
+                + $"WHERE CONSTRAINT_SCHEMA = '{cluster.Name}'"));
+        });
+
+    [Fact]
+    public Task A_cascade_reaches_only_its_own_shard_when_ids_collide() => RunAsync(
+        "shard-mode: pessimistic",
+        "CREATE TABLE t (id INT PRIMARY KEY); INSERT t VALUES (1); CREATE TABLE c (id INT PRIMARY KEY, p INT, "
+        + "FOREIGN KEY (p) REFERENCES t (id) ON DELETE CASCADE); INSERT c VALUES (#, 1)",
+        async cluster =>
+        {
+            await ReleaseAsync(cluster, "ALTER TABLE c ADD note INT; DELETE FROM t WHERE # = 0");
+
+            Assert.Equal("1", await IdsAsync(cluster, "c"));
+        },
+        route: """, extract-schema: { schema-regexp: "(.*)", target-column: shard }""");
+
+    [Fact]
+    public Task Sources_that_alter_two_tables_in_opposite_orders_do_not_wait_for_each_other() =>
+        RunAsync("shard-mode: pessimistic", $"{Table}; CREATE TABLE u LIKE t; INSERT u VALUES (#, #)", async cluster =>
+        {
+            await cluster.RunAsync(0, "ALTER TABLE t RENAME COLUMN a TO b; ALTER TABLE u DROP a");
+            await cluster.RunAsync(1, "ALTER TABLE u DROP a; ALTER TABLE t RENAME COLUMN a TO b");
+
+            await CatchUpAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    private static Task CatchUpAsync(MergeCluster cluster) => RealTime.UntilAsync(async () =>
+    {
+        Assert.Equal("", string.Concat((await cluster.ReadAsync()).Subtasks.Select(subtask => subtask.Code)));
+        return await cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1));
+    });
+
+    /// <summary>The second shard begins when the task has gone as far as it can without it.</summary>
+    private static async Task ReleaseAsync(MergeCluster cluster, string sql)
+    {
+        await cluster.RunAsync(0, sql.Replace('#', '0'));
+        await RealTime.UntilAsync(async () => await cluster.TryCatchUpAsync(TimeSpan.FromSeconds(0.3))
+            || !(await cluster.Client.ReadAsync(default)).Locks.IsEmpty);
+        await cluster.RunAsync(1, sql.Replace('#', '1'));
+        await CatchUpAsync(cluster);
+    }
+
+    private Task RunAsync(string settings, string setup, Func<MergeCluster, Task> test, string route = "") =>
+        MergeCluster.RunAsync(servers, ["a", "b"], async cluster =>
+        {
+            await cluster.RunAsync(0, setup.Replace('#', '0'));
+            await cluster.RunAsync(1, setup.Replace('#', '1'));
+            await cluster.StartAsync(settings, route);
+            await CatchUpAsync(cluster);
+            await test(cluster);
+        });
+
+    private Task<string> IdsAsync(MergeCluster cluster, string table) => ListAsync($"id FROM {cluster.Name}.{table}");
+
+    private async Task<string> ListAsync(string what) =>
+        string.Join(',', (await servers.Target.QueryAsync($"SELECT {what} ORDER BY 1")).Select(row => row[0]));
+}

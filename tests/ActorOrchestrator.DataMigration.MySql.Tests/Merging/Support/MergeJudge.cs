@@ -1,0 +1,87 @@
+using ActorOrchestrator.DataMigration.Commands;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
+
+/// <summary>Compares a merged database with its shards, as the servers report them.</summary>
+internal static class MergeJudge
+{
+    /// <summary>The target has every value of every shard. It has other rows only if the status names their table.
+    /// </summary>
+    /// <param name="isLevel">Whether all shards have the same definitions, which the target must have too.</param>
+    public static async Task AssertMergedAsync(this MergeCluster cluster, bool isLevel)
+    {
+        Dictionary<string, Table> target = await ReadAsync(cluster.Servers.Target, cluster.Name);
+        Dictionary<string, int> expected = new(StringComparer.Ordinal);
+        List<(string Name, Table Shard)> shards = [];
+        foreach (string database in cluster.Shards)
+        {
+            foreach ((string name, Table shard) in await ReadAsync(cluster.Servers.Upstream, database))
+            {
+                shards.Add((name, shard));
+                expected[name] = expected.GetValueOrDefault(name) + shard.Rows.Count;
+                AssertHasValues(target.GetValueOrDefault(name), shard, $"{database}.{name}");
+            }
+        }
+
+        IEnumerable<string> larger = target.Where(one => one.Value.Rows.Count > expected.GetValueOrDefault(one.Key))
+            .Select(one => one.Key);
+
+        // A shard that has left a table may have widened it.
+        MigrationPicture picture = await cluster.Client.ReadAsync(default);
+        IEnumerable<string> left = picture.View.Snapshot.All(picture.View.Keys.ShardSources)
+            .SelectMany(source => source.Value.Remains, (_, remains) => remains.Target.Table);
+        IEnumerable<string> different = shards.Where(one => isLevel && !left.Contains(one.Name, StringComparer.Ordinal))
+            .Where(one => target.GetValueOrDefault(one.Name)?.Definition != one.Shard.Definition)
+            .Select(one => one.Name);
+        foreach (string name in larger.Union(different, StringComparer.Ordinal))
+        {
+            // A report follows its checkpoint.
+            await RealTime.UntilAsync(
+                async () => (await cluster.ReadAsync()).Subtasks.SelectMany(one => one.Warnings)
+                    .Any(warning => warning.Contains($"`{cluster.Name}`.`{name}`", StringComparison.Ordinal)),
+                () => $"No warning names {name}, which has {target.GetValueOrDefault(name)?.Rows.Count} rows for "
+                    + $"{expected.GetValueOrDefault(name)}.\ntarget: {target.GetValueOrDefault(name)?.Definition}\n"
+                    + $"shards: {shards.Find(one => one.Name == name).Shard?.Definition}");
+        }
+    }
+
+    private static void AssertHasValues(Table? target, Table shard, string name)
+    {
+        foreach ((string id, Dictionary<string, string?> row) in shard.Rows)
+        {
+            Dictionary<string, string?>? merged = target?.Rows.GetValueOrDefault(id);
+            Assert.True(
+                merged is not null && row.All(merged.Contains),
+                $"{name} has {string.Join(' ', row)}, and the target {string.Join(' ', merged ?? [])}.");
+        }
+    }
+
+    private static async Task<Dictionary<string, Table>> ReadAsync(LocalServer server, string database)
+    {
+        string where = $"WHERE TABLE_SCHEMA = '{database}'";
+        IReadOnlyList<string?[]> columns = await server.QueryAsync(
+            $"SELECT TABLE_NAME, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT FROM information_schema.COLUMNS {where}");
+        IReadOnlyList<string?[]> indexes = await server.QueryAsync(
+            $"SELECT TABLE_NAME, INDEX_NAME, NON_UNIQUE, COLUMN_NAME FROM information_schema.STATISTICS {where}");
+        IReadOnlyList<string?[]> keys = await server.QueryAsync(
+            "SELECT TABLE_NAME, REFERENCED_TABLE_NAME, DELETE_RULE FROM information_schema.REFERENTIAL_CONSTRAINTS "
+            + $"WHERE CONSTRAINT_SCHEMA = '{database}'");
+        Dictionary<string, Table> tables = new(StringComparer.Ordinal);
+        foreach (IGrouping<string, string> table in columns.GroupBy(column => column[0]!, column => column[1]!))
+        {
+            IEnumerable<string> parts = columns.Concat(indexes).Concat(keys).Where(part => part[0] == table.Key)
+                .Select(part => string.Join(' ', part[1..]));
+            IReadOnlyList<string?[]> rows = await server.QueryAsync(
+                $"SELECT {string.Join(',', table.Select(name => $"CAST(`{name}` AS CHAR)"))} FROM {database}.{table.Key}");
+            tables[table.Key] = new Table(
+                string.Join(", ", parts.Order(StringComparer.Ordinal)),
+                rows.Select(row => table.Zip(row).ToDictionary(StringComparer.Ordinal))
+                    .ToDictionary(row => row["id"]!, StringComparer.Ordinal));
+        }
+
+        return tables;
+    }
+
+    /// <param name="Rows">By id.</param>
+    private sealed record Table(string Definition, Dictionary<string, Dictionary<string, string?>> Rows);
+}
