@@ -30,6 +30,6 @@ public sealed class RunnerException(string code, string message, bool isPassing 
     /// <summary>The table that was altered without a statement in the log; null if that is not the problem.</summary>
     internal TableName? Redefined { get; init; }
 
-    /// <summary>The table of the target that a definition does not fit.</summary>
+    /// <summary>The table of the target that a definition or a row does not fit.</summary>
     internal TableName? Misfit { get; init; }
 }

@@ -42,6 +42,10 @@ internal sealed record ShardTableRecord(TableName Target, string Schema) : Store
     /// <summary>Whether the log has created it, and it has never had a row.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBlank { get; init; }
+
+    /// <summary>Whether the log has created or named it, and it has never been a member.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNew { get; init; }
 }
 
 /// <summary>All tables of a source that go to one target have reached these DDLs; the source waits.</summary>

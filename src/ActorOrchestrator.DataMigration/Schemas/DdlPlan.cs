@@ -162,14 +162,15 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         IEnumerable<DdlStatement> written = step.Origin!.Statements.SelectMany(one => one.Read());
         foreach (AddColumn add in written.OfType<AddColumn>().Where(one => step.Sql.Contains(one.ToSql(step.Target))))
         {
-            if (draft.OriginOf(add.Column) is { Generated: null } there && IsNull(there) != IsNull(add.Definition.Column))
+            if (draft.OriginOf(add.Column) is { Generated: null } there
+                && IsNull(there) != IsNull(add.Definition.Column))
             {
                 throw new RunnerException(
                     DdlStep.UnloggedValuesCode,
-                    $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which {step.Target} "
-                    + "already has with another default. The rows of this shard would keep that default. To accept "
-                    + "that, run ao dm statement skip <task> -s <source>. For the source's values, copy the table "
-                    + "again: ao task copy <task> <table>.")
+                    $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which "
+                    + $"{step.Target} already has with another default. The rows of this shard would keep that "
+                    + "default. To accept that, run ao dm statement skip <task> -s <source>. For the source's values, "
+                    + "copy the table again: ao task copy <task> <table>.")
                 {
                     Statement = step.Position,
                 };

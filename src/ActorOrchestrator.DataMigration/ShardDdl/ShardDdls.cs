@@ -39,8 +39,10 @@ internal static class ShardDdls
     /// <summary>Whether another shard has the result of statements, and so will never reach them.</summary>
     public static bool AreNeedlessIn(TableSchema other, IEnumerable<string> ddls, TableSchema before)
     {
-        AlterTable?[] changes = [.. ddls.Select(Read).Where(part => !IsIdle(part, before) && part is not ForeignKeyChange)];
-        return changes is not [] && Array.TrueForAll(changes, part => part?.Try(other).Effect is DdlEffect.AlreadyApplied);
+        AlterTable?[] changes =
+            [.. ddls.Select(Read).Where(part => !IsIdle(part, before) && part is not ForeignKeyChange)];
+        return changes is not []
+            && Array.TrueForAll(changes, part => part?.Try(other).Effect is DdlEffect.AlreadyApplied);
     }
 
     /// <summary>Whether another shard has the name that the statements give a column.</summary>

@@ -44,5 +44,6 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
     }
 
     /// <summary>Whether this shard is at a definition that another one has left.</summary>
-    public bool IsBehind(ShardVersion other) => other.Trail.LeadOver(Trail, ShardForms.ColumnsOf(Schema)) is not Lead.None;
+    public bool IsBehind(ShardVersion other) =>
+        other.Trail.LeadOver(Trail, ShardForms.ColumnsOf(Schema)) is not Lead.None;
 }

@@ -82,7 +82,8 @@ internal static class OptimistShard
             ConflictStage.SkipAndWaitForRedirect => [new DdlAnswer.Park(ddl.Position, revision)],
 
             // It has only run ahead. The shard that has to follow may need this source to read on.
-            ConflictStage.Detected or ConflictStage.Error when !isStrict && ShardLeads.IsAnyBehind(work, shard, runner) =>
+            ConflictStage.Detected or ConflictStage.Error
+                when !isStrict && ShardLeads.IsAnyBehind(work, shard, runner) =>
                 [new DdlAnswer.Park(ddl.Position, revision)],
             _ => [],
         };

@@ -92,8 +92,17 @@ internal sealed record TrackedTable(TableName Target, string Schema)
     /// <inheritdoc cref="ShardTableRecord.IsBlank"/>
     public bool IsBlank { get; init; }
 
-    public ShardTableRecord ToRecord() =>
-        new(Target, Schema) { LockSchema = LockSchema, Trail = Trail, IsOutside = IsOutside, IsBlank = IsBlank };
+    /// <inheritdoc cref="ShardTableRecord.IsNew"/>
+    public bool IsNew { get; init; }
+
+    public ShardTableRecord ToRecord() => new(Target, Schema)
+    {
+        LockSchema = LockSchema,
+        Trail = Trail,
+        IsOutside = IsOutside,
+        IsBlank = IsBlank,
+        IsNew = IsNew,
+    };
 }
 
 /// <summary>DDLs that others have a say in. The runner holds until it is answered.</summary>

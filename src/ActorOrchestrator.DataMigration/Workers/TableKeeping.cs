@@ -38,7 +38,8 @@ internal static class TableKeeping
         {
             Targets =
             [
-                .. runner.Tables.Values.Where(table => !table.IsOutside).Select(table => table.Target).Distinct().Order(),
+                .. runner.Tables.Values.Where(table => !table.IsOutside).Select(table => table.Target)
+                    .Distinct().Order(),
             ],
             Ticket = runner.Ticket,
             IsAsking = runner.IsAsking,
@@ -88,6 +89,7 @@ internal static class TableKeeping
         == (other.Target, other.Schema, other.LockSchema, other.Trail, other.IsOutside, other.IsBlank);
 
     private static bool IsSame(ShardSourceRecord one, ShardSourceRecord other) =>
-        (one.Tables, one.Ticket, one.IsAsking, one.Outsiders) == (other.Tables, other.Ticket, other.IsAsking, other.Outsiders)
+        (one.Tables, one.Ticket, one.IsAsking, one.Outsiders)
+            == (other.Tables, other.Ticket, other.IsAsking, other.Outsiders)
         && one.Targets.SequenceEqual(other.Targets) && one.Remains.SequenceEqual(other.Remains);
 }

@@ -124,7 +124,9 @@ internal sealed class ReplyClient(
         }
 
         throw new JobException(
-            "AO-JOB-0322", $"The id {call.Id} has no reply, because its window has just ended.", isOutcomeUnknown: true);
+            "AO-JOB-0322",
+            $"The id {call.Id} has no reply, because its window has just ended.",
+            isOutcomeUnknown: true);
     }
 
     private async Task<ByteString?> ReadAsync(string key) =>

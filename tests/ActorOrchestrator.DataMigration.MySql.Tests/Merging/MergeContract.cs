@@ -49,7 +49,8 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.CopyAsync("t");
             await CatchUpAsync(cluster);
             Assert.Equal("1,10", await IdsAsync(cluster, "t"));
-            await RealTime.UntilAsync(async () => (await cluster.ReadAsync()).Subtasks.All(one => one.Warnings.IsEmpty));
+            await RealTime.UntilAsync(
+                async () => (await cluster.ReadAsync()).Subtasks.All(one => one.Warnings.IsEmpty));
         });
 
     [Fact]

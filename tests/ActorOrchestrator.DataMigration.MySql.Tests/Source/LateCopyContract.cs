@@ -46,7 +46,8 @@ public sealed class LateCopyContract(SourceServers servers)
         await subtask.WriteAsync($"GRANT SELECT ON u TO {subtask.Name}");
         await subtask.CatchUpAsync();
 
-        await subtask.WriteAsync($"GRANT SELECT ON t TO {subtask.Name}; {(isWritten ? "INSERT t VALUES (7, 0)" : "DO 0")}");
+        await subtask.WriteAsync($"GRANT SELECT ON t TO {subtask.Name}");
+        await subtask.WriteAsync(isWritten ? "INSERT t VALUES (7, 0)" : "DO 0");
         subtask.Time.Leap(TimeSpan.FromMinutes(isWritten ? 0 : 1));
 
         await subtask.AssertEqualAsync();

@@ -70,7 +70,8 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
     {
         await Counters.CallAsync("a", new Boxed<int>(1));
 
-        JobException refusal = await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync("a", new Boxed<long>(1)));
+        JobException refusal =
+            await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync("a", new Boxed<long>(1)));
         Assert.Contains("no handler for Boxed<Int64>", refusal.Message, StringComparison.Ordinal);
     }
 

@@ -68,7 +68,8 @@ internal sealed class TaskCopy : ChangeVerb
 
         foreach (TableName table in tables)
         {
-            bool isUncoordinated = !merges && task.Servers.Tables[table].DistinctBy(shard => shard.Source).Skip(1).Any();
+            bool isUncoordinated =
+                !merges && task.Servers.Tables[table].DistinctBy(shard => shard.Source).Skip(1).Any();
             string? why = isUncoordinated
                 ? "several sources write to it, and the task has no shard-mode"
                 : task.WhyShared(table);

@@ -49,7 +49,10 @@ internal static class RowErrors
             + $"{OtherCollations(row.Kind, table)}To keep both, change that key on the target. If the target's row is "
             + $"only an old copy of this one, delete it there, {Resume} After the full copy, {Repair} replaces all "
             + "such rows.",
-            cause: failure),
+            cause: failure)
+        {
+            Misfit = row.Kind.Target,
+        },
     };
 
     public static RunnerException Missing(BatchRow row) => new(

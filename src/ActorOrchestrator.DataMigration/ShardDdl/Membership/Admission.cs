@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.MySql.Schemas.Lattice;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Membership;
@@ -11,11 +12,18 @@ internal sealed record Admission(ShardMode Mode, bool AcceptsDifferences)
 {
     /// <param name="isLate">Whether its source was added to a running task. It may then be at any version, without a
     /// trail that says so.</param>
-    public bool Allows(ShardVersion shard, IReadOnlyCollection<ShardVersion> members, bool isLate)
+    public bool Allows(
+        ShardVersion shard, ShardTableRecord record, IReadOnlyCollection<ShardVersion> members, bool isLate)
     {
         if (members.Count == 0 || members.Any(member => member.Schema.Equals(shard.Schema)))
         {
             return true;
+        }
+
+        // It may be on its way through the whole history, and has no rows that would need room in the merged table.
+        if (record.IsBlank)
+        {
+            return false;
         }
 
         Lead lead = members.SelectMany(member => new[] { LeadOf(member, shard), LeadOf(shard, member) }).Max();
@@ -33,7 +41,7 @@ internal sealed record Admission(ShardMode Mode, bool AcceptsDifferences)
 
         return AcceptsDifferences
             || (SchemaLattice.Join([.. schemas, shard.Schema]).Schema is not null
-                && Array.Exists(schemas, member => Fits(shard.Schema, member, isLate)));
+                && Array.Exists(schemas, member => Fits(shard.Schema, member, isLate, record.IsNew)));
     }
 
     /// <summary>The keys that the join loses with a shard, and that would refuse its rows.</summary>
@@ -53,13 +61,19 @@ internal sealed record Admission(ShardMode Mode, bool AcceptsDifferences)
         return isLevel ? Lead.None : ahead.Trail.LeadOver(behind.Trail, columns);
     }
 
-    private bool Fits(TableSchema shard, TableSchema member, bool isLate)
+    private bool Fits(TableSchema shard, TableSchema member, bool isLate, bool isNew)
     {
         bool hasAllColumns = member.Columns.All(column => shard.Column(column.Name) is { } own
             && (!isLate || own.ToSql(Charset.None).Is(column.ToSql(Charset.None))));
-        bool columnsFit = Mode is ShardMode.Pessimistic
-            ? hasAllColumns && shard.Columns.Length == member.Columns.Length
-            : hasAllColumns || !isLate;
+        bool hasNoOthers = shard.Columns.All(column => member.Column(column.Name) is not null);
+        bool columnsFit = Mode switch
+        {
+            ShardMode.Pessimistic => hasAllColumns && hasNoOthers,
+            _ when isLate => hasAllColumns,
+
+            // If each has a column that the other lacks, a rename probably lies between them.
+            _ => hasAllColumns || hasNoOthers || !isNew,
+        };
         return columnsFit && ShardForms.HaveSameCascades(shard, member);
     }
 }

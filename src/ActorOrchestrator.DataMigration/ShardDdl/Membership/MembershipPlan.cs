@@ -67,7 +67,8 @@ internal sealed class MembershipPlan(MasterTick tick, string task, TaskRecord re
                where order is not { Action: MembershipAction.Join, Remains: null }
                select order.Target,
         ];
-        foreach (TableName target in tables.Select(one => one.Key).Union(remains.Select(one => one.Key)).Except(ordered))
+        IEnumerable<TableName> targets = tables.Select(one => one.Key).Union(remains.Select(one => one.Key));
+        foreach (TableName target in targets.Except(ordered))
         {
             if (IsBeingPublished(target, tables[target]))
             {
@@ -145,7 +146,8 @@ internal sealed class MembershipPlan(MasterTick tick, string task, TaskRecord re
 
             // A source that waits in the lock has said that all its tables have reached the DDL.
             bool waits = tick.Snapshot.ValueOf(tick.Keys.PessimistInfos, shard.Id.Shard)?.Target == target;
-            if (waits || VersionOf(shard) is not { } version || !admission.Allows(version, members, isLate))
+            if (waits || VersionOf(shard) is not { } version
+                || !admission.Allows(version, shard.Record, members, isLate))
             {
                 continue;
             }

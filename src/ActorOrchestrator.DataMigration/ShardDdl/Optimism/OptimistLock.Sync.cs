@@ -54,7 +54,8 @@ internal sealed partial record OptimistLock
 
             AlterTable?[] parts = [.. ddls.Select(ShardDdls.Read)];
             if (parts is [AddColumn { Column: var added }] && before.Column(added) is null
-                && (told.Columns.Contains(added, StringComparer.Ordinal) || Dropped.ContainsKey(Id.Column(added, table))))
+                && (told.Columns.Contains(added, StringComparer.Ordinal)
+                    || Dropped.ContainsKey(Id.Column(added, table))))
             {
                 return begun.Told(table, Say(
                     ConflictStage.Error,

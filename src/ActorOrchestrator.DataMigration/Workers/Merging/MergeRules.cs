@@ -54,7 +54,7 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
     public static SyncState AnnounceNew(SyncState state, TableName name, SyncTable table) => Announce(
         state with { FormerTrails = state.FormerTrails.Remove(name) },
         name,
-        table with { Trail = state.FormerTrails.GetValueOrDefault(name) });
+        table with { IsNew = true, Trail = state.FormerTrails.GetValueOrDefault(name) });
 
     /// <summary>A table that has, or may have, rows that the target lacks.</summary>
     public SyncState NeedCopy(SyncState state, TableName name)
@@ -90,7 +90,8 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
 
         // The next table of that name may have another definition.
         bool isNoted = HasRowsInTarget(table) || (isGone && (!table.IsOutside || table.IsOwn) && config.HasMembership);
-        return isNoted ? Note(state, RemainsOf(name, table, remains) with { IsEmpty = !HasRowsInTarget(table) }) : state;
+        remains = RemainsOf(name, table, remains) with { IsEmpty = !HasRowsInTarget(table) };
+        return isNoted ? Note(state, remains) : state;
     }
 
     /// <summary>Takes all tables of a target out, so that it can be emptied. The targets that its cascades reach

@@ -39,7 +39,8 @@ internal sealed class ParkedTables(KeyRules keys, Func<TableName, TableName?> ro
         }
 
         state = state with { Tables = tables.ToImmutable(), Cursor = first };
-        return Hold(state, [.. state.Tables.Where(table => table.Value.Park is not null).Select(one => one.Key)], first);
+        TableName[] waiting = [.. state.Tables.Where(table => table.Value.Park is not null).Select(one => one.Key)];
+        return Hold(state, waiting, first);
     }
 
     /// <summary>Has some tables read the DDL that they wait at again.</summary>

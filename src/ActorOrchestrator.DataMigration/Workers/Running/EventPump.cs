@@ -221,7 +221,8 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
         }
 
         // The first copy has missed it, such as for lack of a grant.
-        HasLateTable = setting.Config.Mode is TaskMode.All && source is IServerSource && !State.Uncopied.Contains(table);
+        HasLateTable =
+            setting.Config.Mode is TaskMode.All && source is IServerSource && !State.Uncopied.Contains(table);
         SyncStep step = HasLateTable
             ? new SyncStep(State with { Uncopied = State.Uncopied.Add(table) })
             : tracker.Core.Include(State, table, definition.Schema);

@@ -34,7 +34,8 @@ internal sealed class MembershipOrders(SyncCore core, IServerTarget target)
             }
         }
 
-        return new SyncStep(core.Settle(state with { Ticket = state.Ticket + 1, IsAsking = false })) { Ddls = [.. ddls] };
+        state = state with { Ticket = state.Ticket + 1, IsAsking = false };
+        return new SyncStep(core.Settle(state)) { Ddls = [.. ddls] };
     }
 
     /// <summary>Marks the joining tables whose targets the task is about to create.</summary>
@@ -107,7 +108,9 @@ internal sealed class MembershipOrders(SyncCore core, IServerTarget target)
         }
         else if (hasRows is not null)
         {
-            ddls.AddRange(order.LostKeys?.Select(key => Unlogged(new DropIndex(order.Target, key), order.Target, state)) ?? []);
+            ddls.AddRange(
+                from key in order.LostKeys ?? []
+                select Unlogged(new DropIndex(order.Target, key), order.Target, state));
         }
 
         return Join(state, name, order.Remains is { IsOwn: true }, ddls);
@@ -119,7 +122,7 @@ internal sealed class MembershipOrders(SyncCore core, IServerTarget target)
     private SyncState Join(SyncState state, TableName name, bool isOwn, List<DdlChange> ddls)
     {
         SyncTable table = state.Tables[name];
-        SyncTable joined = table with { IsOutside = false, IsOwn = table.IsOwn || isOwn };
+        SyncTable joined = table with { IsOutside = false, IsNew = false, IsOwn = table.IsOwn || isOwn };
         state = state with { Tables = state.Tables.SetItem(name, joined) };
         ddls.Add(core.CreationOf(state, name));
 

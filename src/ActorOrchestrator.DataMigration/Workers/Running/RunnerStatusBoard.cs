@@ -61,7 +61,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         if (hasNewRemains || !ReferenceEquals(_shown, state.Tables))
         {
             _remains = state.Remains;
-            _mergeWarnings = state.IsAsking && state.Unit is SyncUnit.Dump ? [] : [.. MergeWarnings.Of(state, setting.Config)];
+            bool isStarting = state is { IsAsking: true, Unit: SyncUnit.Dump };
+            _mergeWarnings = isStarting ? [] : [.. MergeWarnings.Of(state, setting.Config)];
         }
 
         ImmutableArray<string> warnings =
@@ -207,6 +208,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
                     LockSchema = forLocks.Equals(table.Schema) ? null : forLocks.ToSql(table.Target.Table),
                     Trail = table.Trail,
                     IsOutside = table.IsOutside,
+                    IsNew = table.IsNew,
                     IsBlank = table.IsBlank && setting.Config.HasMembership,
                 };
             }
@@ -215,7 +217,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         return tables.ToImmutable();
     }
 
-    private bool IsShown(TableName name, SyncTable table) => _shown.GetValueOrDefault(name) is { IsDropped: false } shown
+    private bool IsShown(TableName name, SyncTable table) =>
+        _shown.GetValueOrDefault(name) is { IsDropped: false } shown
         && ReferenceEquals(shown.Schema, table.Schema)
         && (shown.Target, shown.Trail, shown.IsOutside, shown.IsBlank)
             == (table.Target, table.Trail, table.IsOutside, table.IsBlank);

@@ -164,10 +164,11 @@ internal sealed class SubtaskRunner(
 
             reason = request.Explain(State);
         }
-        else if (setting.Config.HasMembership && problem.Misfit is { } table)
+        else if (setting.Config.HasMembership && problem.Misfit is { } table
+            && (problem.Code is Schemas.DdlStep.MisfitCode || State.Remains.ContainsKey(table)))
         {
-            reason = $"{reason} If the task has created the table for former shards, this deletes it and copies it "
-                + $"from the present ones: {MergeRules.CopyCommand(setting.Config, table)}.";
+            reason = $"{reason} If former shards have left the table like this, delete what they have left by copying "
+                + $"it again: {MergeRules.CopyCommand(setting.Config, table)}.";
         }
 
         return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing) { Statement = problem.Statement };

@@ -144,7 +144,8 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         foreach ((TableName name, string why) in CopyRules.Spoiled(stored, _config.Settings))
         {
             TableName to = stored.Tables[name].Target;
-            bool canLeave = _config is { HasMembership: true, Settings: { AutoRecopy: true } or { FollowShards: true } };
+            bool canLeave =
+                _config is { HasMembership: true, Settings: { AutoRecopy: true } or { FollowShards: true } };
             if (!canLeave && core.Moves(name) && await target!.HasRowsAsync(to, stop).ConfigureAwait(false) is true
                 && !await TargetOwner.MayEmptyAsync(target, stored, name, stop).ConfigureAwait(false))
             {

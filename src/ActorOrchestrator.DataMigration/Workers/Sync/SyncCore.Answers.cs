@@ -46,7 +46,8 @@ internal sealed partial class SyncCore
 
     /// <summary>The tables of a source that go to one target (pessimistic): they pass each DDL together.</summary>
     private static IEnumerable<KeyValuePair<TableName, SyncTable>> Group(SyncState state, TableName target) =>
-        state.Tables.Where(table => table.Value is { IsDropped: false, IsOutside: false } && table.Value.Target == target);
+        state.Tables.Where(
+            table => table.Value is { IsDropped: false, IsOutside: false } && table.Value.Target == target);
 
     private static TableSchema Apply(TableSchema schema, IEnumerable<WrittenDdl> statements, LogPosition at) =>
         LoggedDdl.At(at, () => Alteration.Of(statements, schema).After);
@@ -73,7 +74,8 @@ internal sealed partial class SyncCore
 
     /// <summary>A shard behind a DDL.</summary>
     private SyncState Passed(
-        SyncState state, TableName name, ImmutableArray<string> ddls, IEnumerable<WrittenDdl> statements, LogPosition at)
+        SyncState state, TableName name, ImmutableArray<string> ddls, IEnumerable<WrittenDdl> statements,
+        LogPosition at)
     {
         SyncTable table = state.Tables[name];
         Alteration change = LoggedDdl.At(at, () => Alteration.Of(statements, table.Schema));
@@ -90,7 +92,8 @@ internal sealed partial class SyncCore
         SyncState state, TableName name, SyncTable table, LogEvent.Ddl ddl, ImmutableArray<string> ddls,
         DdlOrigin origin)
     {
-        var park = new SyncPark($"has reached \"{string.Join("; ", ddls)}\"; the other tables of {table.Target} have not")
+        string reason = $"has reached \"{string.Join("; ", ddls)}\"; the other tables of {table.Target} have not";
+        var park = new SyncPark(reason)
         {
             Reached = ddl.End,
             Ddls = ddls,
@@ -138,7 +141,8 @@ internal sealed partial class SyncCore
         foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> group in state.Tables
             .Where(table => table.Value is { IsDropped: false, IsOutside: false }).GroupBy(table => table.Value.Target))
         {
-            if (group.Key == (state.Preferred ?? group.Key) && group.All(table => table.Value.Park is { IsHeld: false }))
+            if (group.Key == (state.Preferred ?? group.Key)
+                && group.All(table => table.Value.Park is { IsHeld: false }))
             {
                 (TableName name, SyncTable last) = group.MaxBy(table => table.Value.Park!.Reached);
                 return state with { Wait = Ask(name, last, last.Park!.Reached, last.Park.Ddls), Preferred = null };
@@ -226,7 +230,8 @@ internal sealed partial class SyncCore
         [
             .. from name in names
                let table = done.Tables[name]
-               select KeyValuePair.Create(name, table with { Applied = isGroup ? table.Park!.Reached : at, Park = null }),
+               select KeyValuePair.Create(
+                   name, table with { Applied = isGroup ? table.Park!.Reached : at, Park = null }),
         ];
         DdlOrigin? origin = OriginOf(wait.Table) is { } written
             ? WithKeys(written with { IsAlone = isAlone }, wait.Table, state.Tables[wait.Table].Schema)

@@ -92,8 +92,9 @@ internal sealed partial class SyncCore
         // Its children could not have their foreign keys until now.
         IEnumerable<DdlChange> children =
             from child in state.Tables
-            where child.Value is { IsDropped: false, IsOutside: false } && Keys.Kept(child.Key, child.Value.Schema.ForeignKeys)
-                .Any(key => key.Cascades && added.Target.Equals(key.Parent))
+            where child.Value is { IsDropped: false, IsOutside: false }
+                && Keys.Kept(child.Key, child.Value.Schema.ForeignKeys)
+                    .Any(key => key.Cascades && added.Target.Equals(key.Parent))
             select CreationOf(state, child.Key);
         return new SyncStep(step.State with { Tables = step.State.Tables.SetItem(table, added) })
         {

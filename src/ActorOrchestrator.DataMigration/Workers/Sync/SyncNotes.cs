@@ -76,7 +76,8 @@ internal static class SyncNotes
         notes.AddRange(Changes(Indexes, stored?.Indexes, now.Indexes, static sql => sql));
         notes.AddRange(Changes(Trails, stored?.FormerTrails, now.FormerTrails, static trail => trail));
         notes.AddRange(Changes(
-            Remains, stored?.Remains, now.Remains, static one => JsonSerializer.Serialize(one, SyncJson.Default.Remains)));
+            Remains, stored?.Remains, now.Remains,
+            static one => JsonSerializer.Serialize(one, SyncJson.Default.Remains)));
         notes.AddRange(now.Memory.ChangesSince(stored?.Memory ?? DdlMemory.Empty));
         return notes.DrainToImmutable();
     }

@@ -173,6 +173,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
     /// <summary>Whether it is a shard that the log has created, and that has never had a row.</summary>
     public bool IsBlank { get; init; }
 
+    /// <inheritdoc cref="ShardTableRecord.IsNew"/>
+    public bool IsNew { get; init; }
+
     /// <summary>Of a shard; see <see cref="ShardDdl.DdlTrail"/>.</summary>
     public string? Trail { get; init; }
 

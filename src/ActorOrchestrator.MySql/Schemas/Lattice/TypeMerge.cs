@@ -13,8 +13,8 @@ internal static class TypeMerge
 
     public static ColumnType Merge(Sides sides, ColumnType left, ColumnType right)
     {
-        // Fewer digits before the point can be more behind it: such types have to be the same.
-        bool isExact = left.Name is "DECIMAL" or "FLOAT" or "DOUBLE";
+        // Fewer digits before the point can be more behind it, and BINARY pads: such types have to be the same.
+        bool isExact = left.Name is "DECIMAL" or "FLOAT" or "DOUBLE" || (left.Name, right.Name) is ("BINARY", "BINARY");
         return left with
         {
             Name = Name(sides, left.Name, right.Name),

@@ -9,7 +9,8 @@ internal sealed record AppColumn(string Name, string Type, bool IsNullable = tru
 
     public bool IsTime => Type is "DATETIME";
 
-    public string Sql => $"{Name} {Type}{(IsNullable ? "" : " NOT NULL")}{(Default is null ? "" : $" DEFAULT {Default}")}";
+    public string Sql =>
+        $"{Name} {Type}{(IsNullable ? "" : " NOT NULL")}{(Default is null ? "" : $" DEFAULT {Default}")}";
 }
 
 internal sealed record AppIndex(string Name, string Column, bool IsUnique);
@@ -173,7 +174,8 @@ internal sealed class AppHistory(Random random)
         Add($"ALTER TABLE {table.Name} {how}", table, table with
         {
             Columns = table.Columns.Replace(old, column),
-            Indexes = table.Indexes.ConvertAll(index => index.Column == old.Name ? index with { Column = name } : index),
+            Indexes = table.Indexes.ConvertAll(
+                index => index.Column == old.Name ? index with { Column = name } : index),
         });
     }
 
@@ -218,7 +220,8 @@ internal sealed class AppHistory(Random random)
         if (!table.Indexes.IsEmpty)
         {
             AppIndex index = random.Pick(table.Indexes);
-            Add($"DROP INDEX {index.Name} ON {table.Name}", table, table with { Indexes = table.Indexes.Remove(index) });
+            Add($"DROP INDEX {index.Name} ON {table.Name}",
+                table, table with { Indexes = table.Indexes.Remove(index) });
         }
     }
 
@@ -244,7 +247,9 @@ internal sealed class AppHistory(Random random)
 
         string sql = random.Pick($"RENAME TABLE {table.Name} TO {name}", $"ALTER TABLE {table.Name} RENAME TO {name}");
         _steps.Add(new AppStep(sql, Tables.Replace(table, table with { Name = name }).ConvertAll(other =>
-            other.Parent is { } key && key.Table == table.Name ? other with { Parent = (key.Constraint, name) } : other)));
+            other.Parent is { } key && key.Table == table.Name
+                ? other with { Parent = (key.Constraint, name) }
+                : other)));
     }
 
     private void Truncate(AppTable table)

@@ -25,7 +25,8 @@ internal sealed class AppShard(MergeCluster cluster, int number, IReadOnlyList<A
     {
         if (count > 0 && Version > 0)
         {
-            string[] writes = [.. Enumerable.Range(0, count).Select(_ => WriteTo(random.Pick(history[Version - 1].Tables)))];
+            string[] writes =
+                [.. Enumerable.Range(0, count).Select(_ => WriteTo(random.Pick(history[Version - 1].Tables)))];
             string sql = string.Join("; ", writes);
             await cluster.RunAsync(number, random.Chance(30) ? $"BEGIN; {sql}; COMMIT" : sql);
         }

@@ -125,7 +125,8 @@ internal sealed partial class MergeCluster : IAsyncDisposable
             await new TaskVerifier(Client, Name).WaitUntilCaughtUpAsync(timeout);
             return true;
         }
-        catch (MigrationException failure) when (failure.Kind is MigrationFailure.TimedOut or MigrationFailure.TaskFailed)
+        catch (MigrationException failure)
+            when (failure.Kind is MigrationFailure.TimedOut or MigrationFailure.TaskFailed)
         {
             return false;
         }
@@ -214,7 +215,8 @@ internal sealed partial class MergeCluster : IAsyncDisposable
         var range = new RangeRequest { Key = ByteString.CopyFromUtf8("/"), RangeEnd = ByteString.CopyFromUtf8("0") };
         return from pair in (await _hosts.Etcd.Kv.RangeAsync(range)).Kvs
                let key = pair.Key.ToStringUtf8()
-               where key.Contains("/shard/", StringComparison.Ordinal) || key.Contains("imist/", StringComparison.Ordinal)
+               where key.Contains("/shard/", StringComparison.Ordinal)
+                   || key.Contains("imist/", StringComparison.Ordinal)
                select $"## {key} at {pair.ModRevision}: {pair.Value.ToStringUtf8()}";
     }
 
@@ -224,8 +226,8 @@ internal sealed partial class MergeCluster : IAsyncDisposable
     {
         const string NoWorkerYet = "AO-SCH-4009";
         MigrationReply? reply = null;
-        await RealTime.UntilAsync(async () =>
-            (reply = await Client.AskAsync(command, RealTime.Patience)) is not MigrationReply.Refused { Code: NoWorkerYet });
+        await RealTime.UntilAsync(async () => (reply = await Client.AskAsync(command, RealTime.Patience))
+            is not MigrationReply.Refused { Code: NoWorkerYet });
         Assert.True(reply is MigrationReply.Accepted, $"{reply}");
     }
 }

@@ -60,7 +60,8 @@ internal static class MergeJudge
     {
         string where = $"WHERE TABLE_SCHEMA = '{database}'";
         IReadOnlyList<string?[]> columns = await server.QueryAsync(
-            $"SELECT TABLE_NAME, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT FROM information_schema.COLUMNS {where}");
+            "SELECT TABLE_NAME, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT "
+            + $"FROM information_schema.COLUMNS {where}");
         IReadOnlyList<string?[]> indexes = await server.QueryAsync(
             $"SELECT TABLE_NAME, INDEX_NAME, NON_UNIQUE, COLUMN_NAME FROM information_schema.STATISTICS {where}");
         IReadOnlyList<string?[]> keys = await server.QueryAsync(
@@ -71,8 +72,8 @@ internal static class MergeJudge
         {
             IEnumerable<string> parts = columns.Concat(indexes).Concat(keys).Where(part => part[0] == table.Key)
                 .Select(part => string.Join(' ', part[1..]));
-            IReadOnlyList<string?[]> rows = await server.QueryAsync(
-                $"SELECT {string.Join(',', table.Select(name => $"CAST(`{name}` AS CHAR)"))} FROM {database}.{table.Key}");
+            string values = string.Join(',', table.Select(name => $"CAST(`{name}` AS CHAR)"));
+            IReadOnlyList<string?[]> rows = await server.QueryAsync($"SELECT {values} FROM {database}.{table.Key}");
             tables[table.Key] = new Table(
                 string.Join(", ", parts.Order(StringComparer.Ordinal)),
                 rows.Select(row => table.Zip(row).ToDictionary(StringComparer.Ordinal))

@@ -144,7 +144,8 @@ internal sealed class LockPlay
         "detected" => told.Stage is ConflictStage.Detected
             && told.Message.StartsWith("AO-DDL-5103", StringComparison.Ordinal),
         "synced" => _lock.Remaining.IsEmpty,
-        ['[', .. var ddls, ']'] => told.Stage is ConflictStage.None && told.Ddls.Select(Specification).SequenceEqual(ddls.Split("; ")),
+        ['[', .. var ddls, ']'] =>
+            told.Stage is ConflictStage.None && told.Ddls.Select(Specification).SequenceEqual(ddls.Split("; ")),
         ['5', ..] => told.Stage is ConflictStage.Error
             && told.Message.StartsWith($"AO-DDL-{claim}", StringComparison.Ordinal)
             && ReferenceEquals(_lock.Dropped, old.Dropped),
