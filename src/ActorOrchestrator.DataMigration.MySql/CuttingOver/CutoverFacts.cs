@@ -9,6 +9,9 @@ internal sealed record CutoverFacts(TaskView Task)
     /// <summary>Whether a recent verification has covered all tables under the task's current rules.</summary>
     public bool HasRecentVerification { get; init; }
 
+    /// <summary>What the task selects and its accounts cannot read, as sentences.</summary>
+    public ImmutableArray<string> Unreadable { get; init; } = [];
+
     public ImmutableArray<WritableSource> WritableSources { get; init; } = [];
 
     /// <summary>Why there may be servers that take writes and cannot be checked, as sentences.</summary>

@@ -117,7 +117,7 @@ internal sealed record CutoverPlan
     /// <summary>What the cutover would do, for people.</summary>
     /// <param name="keylessTables">The tables whose changed rows the binlog cannot identify.</param>
     public IEnumerable<string> Describe(IReadOnlyList<TableName> keylessTables) =>
-        DescribeSteps(keylessTables).Concat(Facts.Notes).Concat(DescribeRollback());
+        [.. DescribeSteps(keylessTables), .. Facts.Unreadable, .. Facts.Notes, .. DescribeRollback()];
 
     // Events write, so they start only when the rollback has its position.
     private static CutoverStep[] Ending(CutoverOptions options)
@@ -199,6 +199,12 @@ internal sealed record CutoverPlan
             refusals.Add(facts.Task.Difference!);
         }
 
+        if (!options.AllowIncomplete && !facts.Unreadable.IsEmpty)
+        {
+            refusals.AddRange(facts.Unreadable.Take(MaxDifferencesShown));
+            refusals.Add("To cut over without what the account cannot read, add --allow-incomplete.");
+        }
+
         refusals.AddRange(WriterRefusals(facts, options));
         refusals.AddRange(
             from difference in facts.Objects.Differences
@@ -264,7 +270,7 @@ internal sealed record CutoverPlan
         IEnumerable<string> findings =
             from table in blocking
             from detail in VerifyText.Details(table with { Remarks = [] })
-            select $"{table.Table}: {detail}";
+            select $"{VerifyText.NameOf(table)}: {detail}";
         return [.. findings.Take(MaxDifferencesShown), AdviceFor(blocking, isFinal)];
 
         // A key that keeps changing is expected for as long as the sources take writes.

@@ -127,6 +127,7 @@ internal sealed class CutoverRunner(
         {
             HasRecentVerification = !cutover.IsMarked && Verified is { } last && VerifyJob.IsRecent(last, task.Time)
                 && !await MayHaveFiredTriggersAsync(_planned, stop).ConfigureAwait(false),
+            Unreadable = [.. Servers.Unreadable.SelectMany(schema => schema.Gaps)],
             WritableSources = await Writers.FindWritableAsync(stop).ConfigureAwait(false),
             UnknownWriters = [.. topology.Unknown],
             UncheckedReplicas = [.. topology.UncheckedReplicas],
@@ -135,7 +136,7 @@ internal sealed class CutoverRunner(
             HasBegunRollback = task.Record.Cutover is { StartsRollback: true },
             Notes = await FindNotesAsync(stop).ConfigureAwait(false),
         };
-        _warnings.AddRange(facts.Notes);
+        _warnings.AddRange([.. facts.Unreadable, .. facts.Notes]);
         if (!cutover.SkipObjects)
         {
             MissingObject[] creatable = [.. _planned.Missing.Where(missing => missing.Problem is null)];

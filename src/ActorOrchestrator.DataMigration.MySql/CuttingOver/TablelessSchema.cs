@@ -51,8 +51,9 @@ internal sealed record TablelessSchema(string Name, string Target, string Charse
         };
     }
 
-    // A list that has only do-tables lets every schema pass, but means only those that it names.
-    private static string? TargetOf(string schema, RoutedTables tables)
+    /// <summary>A list that has only do-tables lets every schema pass, but means only those that it names.</summary>
+    /// <returns>Null if the task does not select the schema.</returns>
+    public static string? TargetOf(string schema, RoutedTables tables)
     {
         SubtaskConfig config = tables.Config;
         bool isMeant = config.Filter.DoTables.IsEmpty

@@ -16,8 +16,12 @@ internal sealed class ComparedSource(SubtaskConfig config, ComparedServer server
 
     public ComparedServer Server => server;
 
-    /// <summary>Its tables as they were listed last, and where they go.</summary>
+    /// <summary>Its readable tables as they were listed last, and where they go.</summary>
     public RoutedTables Tables { get; private set; } = new(config, []);
+
+    /// <summary>What the task selects, and the account could not read at some listing. An entry stays after a grant,
+    /// because the comparison that is under way has skipped those tables.</summary>
+    public ImmutableArray<UnreadableScope> Unreadable { get; private set; } = [];
 
     /// <summary>The server's estimates.</summary>
     public Dictionary<TableName, long> Rows { get; private set; } = [];
@@ -33,7 +37,11 @@ internal sealed class ComparedSource(SubtaskConfig config, ComparedServer server
             stop).ConfigureAwait(false);
         Rows = rows.ToDictionary(
             row => new TableName(row[0], row[1]), row => long.Parse(row[2], CultureInfo.InvariantCulture));
-        Tables = new RoutedTables(config, [.. Rows.Keys.Order()]);
+        var listed = new RoutedTables(config, [.. Rows.Keys.Order()]);
+        var probe = new ReadAccessProbe(server, listed, await server.GrantsAsync(stop).ConfigureAwait(false));
+        ImmutableArray<UnreadableScope> found = await probe.RunAsync(stop).ConfigureAwait(false);
+        Unreadable = [.. found.UnionBy(Unreadable, scope => scope.Advice, StringComparer.Ordinal)];
+        Tables = new RoutedTables(config, [.. listed.All.Except(found.SelectMany(scope => scope.Tables))]);
     }
 
     /// <summary>Where its log ends now.</summary>

@@ -38,8 +38,21 @@ internal sealed class ConnectedTask : IAsyncDisposable
     public VerifyRecord Record { get; private set; }
 
     /// <summary>See <see cref="VerifyResult.Rules"/>.</summary>
-    public string Rules => Convert.ToHexStringLower(
-        SHA256.HashData(Encoding.UTF8.GetBytes(TaskFileWriter.Write(View.Record.Config).ToJsonString())))[..16];
+    /// <remarks>A grant can reveal tables without changing them. So while something is unreadable, the digest also
+    /// covers what is readable, and a later run does not build on a result that has skipped those tables.</remarks>
+    public string Rules
+    {
+        get
+        {
+            var text = new StringBuilder(TaskFileWriter.Write(View.Record.Config).ToJsonString());
+            foreach (ComparedSource source in Servers.Sources.Where(source => !source.Unreadable.IsEmpty))
+            {
+                text.Append(source.Config.Source).AppendJoin(',', source.Tables.Moved);
+            }
+
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())))[..16];
+        }
+    }
 
     /// <summary>The other tasks that write to each table of the target.</summary>
     public ILookup<TableName, string> OtherWriters => field ??= FindOtherWriters();
@@ -96,7 +109,9 @@ internal sealed class ConnectedTask : IAsyncDisposable
     public TableName Find(TableName name) =>
         Servers.Tables.FirstOrDefault(table => table.Key == name)?.Key
         ?? Servers.Tables.FirstOrDefault(table => table.Any(shard => shard.Name == name))?.Key
-        ?? throw new MigrationException(ComparedServer.FailureCode, $"Task {View.Name} moves no table {name}.")
+        ?? throw new MigrationException(
+            ComparedServer.FailureCode,
+            string.Join(' ', [$"Task {View.Name} moves no table {name}.", .. WhyUnreadable(name.Schema)]))
         {
             Kind = MigrationFailure.UnknownTable,
             TaskName = View.Name,
@@ -110,7 +125,8 @@ internal sealed class ConnectedTask : IAsyncDisposable
             return "the task does not run on all of its sources";
         }
 
-        return OtherWriters[table].Select(task => $"task {task} writes to it too").FirstOrDefault();
+        return OtherWriters[table].Select(task => $"task {task} writes to it too").FirstOrDefault()
+            ?? Servers.WhyShardIsHidden(table);
     }
 
     /// <summary>Records in the target that this start of the task must never write to it again.</summary>
@@ -168,6 +184,9 @@ internal sealed class ConnectedTask : IAsyncDisposable
             .SelectMany(shard => shard.Value.Targets, (shard, table) => (Table: table, shard.Key.Task))
             .ToLookup(written => written.Table, written => written.Task);
     }
+
+    private IEnumerable<string> WhyUnreadable(string schema) =>
+        Servers.Unreadable.Where(result => result.Table.Schema.Is(schema)).SelectMany(result => result.Gaps);
 
     private long StartOf(SubtaskConfig subtask) =>
         _picture.View.Keys.MadeAt(_picture.View.Snapshot, new(subtask.Source, subtask.Task));

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 
@@ -8,6 +9,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 /// <summary>The servers of a task, and its tables on them.</summary>
 internal sealed class TaskServers : IAsyncDisposable
 {
+    /// <summary>Not empty, because a stored result needs the name of a table.</summary>
+    public const string AllTables = "*";
+
     private readonly List<ComparedServer> _servers = [];
     private readonly List<ComparedSource> _sources = [];
     private readonly Dictionary<TableName, ComparedTable> _described = [];
@@ -25,6 +29,15 @@ internal sealed class TaskServers : IAsyncDisposable
 
     /// <summary>The upstream tables of each table of the target, in the order of its name.</summary>
     public ILookup<TableName, (ComparedSource Source, TableName Name)> Tables { get; private set; } = null!;
+
+    /// <summary>A result with gaps for each database of the sources that the accounts cannot read completely. Its table
+    /// is <see cref="AllTables"/>.</summary>
+    public ImmutableArray<TableResult> Unreadable =>
+    [
+        .. _sources.SelectMany(source => source.Unreadable)
+            .GroupBy(scope => scope.Schema, scope => scope.Advice, StringComparer.Ordinal)
+            .Select(schema => new TableResult(new TableName(schema.Key, AllTables)) { Gaps = [.. schema] }),
+    ];
 
     /// <param name="subtasks">Of one task, with their secrets in clear.</param>
     /// <param name="stop">Gives up.</param>
@@ -68,7 +81,6 @@ internal sealed class TaskServers : IAsyncDisposable
     /// <param name="isOutdated">Which definitions to forget; null for all.</param>
     public async Task ListAsync(CancellationToken stop, Func<ComparedTable, bool>? isOutdated = null)
     {
-        await Task.WhenAll(_sources.Select(source => source.ListAsync(stop))).ConfigureAwait(false);
         foreach (TableName name in _described.Where(one => isOutdated?.Invoke(one.Value) ?? true)
             .Select(one => one.Key).ToArray())
         {
@@ -77,6 +89,7 @@ internal sealed class TaskServers : IAsyncDisposable
 
         try
         {
+            await Task.WhenAll(_sources.Select(source => source.ListAsync(stop))).ConfigureAwait(false);
             Tables = _sources
                 .SelectMany(source => source.Tables.Moved, (source, name) => (Source: source, Name: name))
                 .Select(shard => (Target: shard.Source.Tables.TargetOf(shard.Name)!.Value, Shard: shard))
@@ -87,6 +100,13 @@ internal sealed class TaskServers : IAsyncDisposable
             throw new RunnerException(RouteException.Code, twice.Reason, cause: twice);
         }
     }
+
+    /// <summary>Why a table of the target may have a shard that <see cref="Tables"/> lacks; null if it has none.
+    /// </summary>
+    public string? WhyShardIsHidden(TableName target) => _sources
+        .Where(source => source.Unreadable.Any(scope => scope.MayFeed(target, source.Tables)))
+        .Select(source => $"the {source.Server.Name} may have a shard of it that the account cannot read")
+        .FirstOrDefault();
 
     /// <summary>The sources' estimate for a table of the target.</summary>
     public long RowsOf(TableName target) => Tables[target].Sum(shard => shard.Source.Rows[shard.Name]);

@@ -61,6 +61,11 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
                     : servers.DescribeAsync(name, stop)).ConfigureAwait(false);
                 (ComparedTable? table, TableResult start) = await CompareDefinitionsAsync(name, known, stop)
                     .ConfigureAwait(false);
+                if (servers.WhyShardIsHidden(name) is { } hidden)
+                {
+                    start = start.WithGap($"Only its readable shards are compared: {hidden}.");
+                }
+
                 if (table is null || table.Columns.IsEmpty)
                 {
                     return start;
@@ -119,7 +124,7 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
     }
 
     private TableResult Judge(TableName name, ComparedTable? table) => table is null
-        ? new TableResult(name) { Mismatches = ["The target lacks the table."] }
+        ? new TableResult(name) { Mismatches = ["The target lacks the table. Copy it with `ao task copy`."] }
         : new Definitions(table, servers.Collations).Compare();
 
     private async Task<bool> HasSourceAsync(TableName name, CancellationToken stop)

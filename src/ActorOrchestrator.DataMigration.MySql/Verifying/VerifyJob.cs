@@ -175,7 +175,10 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
 
     private async Task<VerifyResult> EndAsync(VerifyResult result, CancellationToken stop)
     {
-        result = result with { EndedAt = Now };
+        ImmutableArray<TableResult> unreadable = task.Servers.Unreadable;
+        _tables.AddRange(unreadable);
+        result = unreadable.Aggregate(result, (all, schema) => all.Replace(schema));
+        result = result with { EndedAt = Now, Rules = task.Rules };
         await task.StoreAsync(task.Record with { Last = result, Unfinished = null }, stop).ConfigureAwait(false);
         return result;
     }

@@ -18,7 +18,10 @@ public sealed class VerifyReport
         MayHaveHiddenObjects = !objects.Blind.IsEmpty;
         DifferingTables = [.. Tables.Where(table => table.Verdict is Verdict.Differs).Select(table => table.Table)];
         Details =
-            [.. Tables.Concat(Notes).SelectMany(VerifyText.Details, (table, detail) => $"{table.Table}: {detail}")];
+        [
+            .. Tables.Concat(Notes)
+                .SelectMany(VerifyText.Details, (table, detail) => $"{VerifyText.NameOf(table)}: {detail}"),
+        ];
     }
 
     /// <summary>Whether everything was compared, and is equal. Repaired rows count as equal.</summary>

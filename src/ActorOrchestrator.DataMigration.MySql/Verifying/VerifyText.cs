@@ -17,10 +17,13 @@ internal static class VerifyText
         {
             Verdict.Equal => $"equal ({size})",
             Verdict.Differs => $"{Count(result.Differing.Count(), "table")} with differences ({size})",
-            _ => $"no difference, but {Count(result.Findings.Length + result.Omitted, "table")} not completely "
-                + $"compared ({size})",
+            _ => $"no difference, but {CountOpen(result)} not completely compared ({size})",
         };
     }
+
+    /// <summary>The table of a result, or only the database if it is about all of that.</summary>
+    public static string NameOf(TableResult result) =>
+        result.Table.Table is "" or TaskServers.AllTables ? Quoted.Write(result.Table.Schema) : $"{result.Table}";
 
     /// <summary>All that is to be said about a table; nothing for one that is plainly equal.</summary>
     public static IEnumerable<string> Details(TableResult table)
@@ -44,7 +47,7 @@ internal static class VerifyText
     /// <summary>The first remarks about some objects, each with the name of its object.</summary>
     public static ImmutableArray<string> Notes(IEnumerable<TableResult> objects)
     {
-        string[] notes = [.. objects.SelectMany(one => one.Remarks, (one, remark) => $"{one.Table}: {remark}")];
+        string[] notes = [.. objects.SelectMany(one => one.Remarks, (one, remark) => $"{NameOf(one)}: {remark}")];
         return notes.Length > MaxNotes
             ? [.. notes[..MaxNotes], $"`ao task verify` lists {Count(notes.Length - MaxNotes, "more note")}."]
             : [.. notes];
@@ -52,4 +55,16 @@ internal static class VerifyText
 
     public static string Count(long count, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count is 1 ? "" : "s")}");
+
+    private static string CountOpen(VerifyResult result)
+    {
+        int databases = result.Findings.Count(one => one.Table.Table is TaskServers.AllTables);
+        int tables = result.Findings.Length + result.Omitted - databases;
+        return (databases, tables) switch
+        {
+            (0, _) => Count(tables, "table"),
+            (_, 0) => Count(databases, "database"),
+            _ => $"{Count(databases, "database")} and {Count(tables, "table")}",
+        };
+    }
 }

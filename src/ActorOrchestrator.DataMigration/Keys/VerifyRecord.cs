@@ -23,7 +23,8 @@ internal sealed record VerifyRecord(long Made) : Stored
 
 /// <summary>What one run has found so far.</summary>
 /// <param name="StartedAt">Unix milliseconds.</param>
-/// <param name="Rules">A digest of the task's file. A run continues, and counts, only under the same.</param>
+/// <param name="Rules">A digest of the task's file and of what the accounts can read. A run continues, and counts, only
+/// under the same.</param>
 internal sealed record VerifyResult(long StartedAt, string Rules)
 {
     public const int MaxFindings = 100;

@@ -19,6 +19,9 @@ internal sealed partial class Grants(IEnumerable<string> lines)
     [GeneratedRegex(@"\\?.", RegexOptions.Singleline, 10_000)]
     private static partial Regex PatternLetter { get; }
 
+    /// <summary>The schemas that MySQL's partial revokes take out of a global grant.</summary>
+    public IEnumerable<string> RevokedSchemas => _all.Where(grant => grant.IsRevoked).Select(grant => grant.Schema);
+
     /// <summary>CURRENT_USER() as GRANT takes it.</summary>
     public static string AccountOf(string user)
     {
@@ -57,6 +60,8 @@ internal sealed partial class Grants(IEnumerable<string> lines)
         private readonly string _table = line.Groups["table"].Value.Replace("``", "`", StringComparison.Ordinal);
 
         public bool IsRevoked { get; } = line.Groups["revoke"].Success;
+
+        public string Schema => _schema;
 
         public bool IsGlobal => _schema is "";
 

@@ -84,7 +84,7 @@ internal sealed class TaskVerify : MigrationVerb
             ["table", "result", "rows", "missing", "extra", "different", "undecided", "repaired"],
             [
                 .. tables.Select(one => new Row(
-                    $"{one.Table}", Values.Word(one.Verdict), one.Rows, one.Missing, one.Extra, one.Different,
+                    VerifyText.NameOf(one), Values.Word(one.Verdict), one.Rows, one.Missing, one.Extra, one.Different,
                     one.Undecided, one.Repaired)),
             ]);
         JsonArray rows = JsonText.Document(report).AsArray();
@@ -126,7 +126,7 @@ internal sealed class TaskVerify : MigrationVerb
             [
                 .. from table in tables.Concat(found.Notes)
                    let details = VerifyText.Details(table).Select(line => $"  {line}").ToArray()
-                   from line in details is [] ? [] : details.Prepend($"{table.Table}:").Prepend("")
+                   from line in details is [] ? [] : details.Prepend($"{VerifyText.NameOf(table)}:").Prepend("")
                    select line,
                 "",
                 .. closing.OfType<string>(),
