@@ -14,7 +14,7 @@ internal sealed record CutoverFacts(TaskView Task)
 
     public ImmutableArray<WritableSource> WritableSources { get; init; } = [];
 
-    /// <summary>Why there may be servers that take writes and cannot be checked, as sentences.</summary>
+    /// <summary>Why there may be servers or transactions that write and cannot be checked, as sentences.</summary>
     public ImmutableArray<string> UnknownWriters { get; init; } = [];
 
     /// <summary>Who can write although the servers are read-only, as sentences.</summary>

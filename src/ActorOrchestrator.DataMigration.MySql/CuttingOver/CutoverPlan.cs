@@ -232,8 +232,8 @@ internal sealed record CutoverPlan
         if (!options.SourcesClosed && !facts.UnknownWriters.IsEmpty)
         {
             refusals.AddRange(facts.UnknownWriters);
-            refusals.Add("Otherwise stop the writes on every primary yourself, wait until the sources have received "
-                + "them, and add --sources-closed.");
+            refusals.Add("Otherwise stop the writes on every primary yourself, wait until they have committed and the "
+                + "sources have received them, and add --sources-closed.");
         }
 
         return refusals;

@@ -129,7 +129,7 @@ internal sealed class CutoverRunner(
                 && !await MayHaveFiredTriggersAsync(_planned, stop).ConfigureAwait(false),
             Unreadable = [.. Servers.Unreadable.SelectMany(schema => schema.Gaps)],
             WritableSources = await Writers.FindWritableAsync(stop).ConfigureAwait(false),
-            UnknownWriters = [.. topology.Unknown],
+            UnknownWriters = await Writers.FindUnknownWritersAsync(stop).ConfigureAwait(false),
             UncheckedReplicas = [.. topology.UncheckedReplicas],
             PrivilegedWriters = await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false),
             IsMarked = cutover.IsMarked,

@@ -56,6 +56,19 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
         };
     }
 
+    /// <summary>Why <see cref="OpenWritesAsync"/> sees nothing, and what to do; null if it sees all.</summary>
+    public async Task<string?> WhyTransactionsAreHiddenAsync(CancellationToken stop)
+    {
+        if ((await Connection.GrantsAsync(stop).ConfigureAwait(false)).Has("PROCESS"))
+        {
+            return null;
+        }
+
+        List<string[]> user = await Connection.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
+        return $"The account cannot see the open transactions of {Name}, which could commit after the cutover. Run "
+            + $"there: GRANT PROCESS ON *.* TO {Grants.AccountOf(user[0][0])};";
+    }
+
     /// <summary>The transactions that have changed rows, and may still commit.</summary>
     /// <returns>A description of each, by its id; none if the account may not see them.</returns>
     public async Task<Dictionary<string, string>> OpenWritesAsync(CancellationToken stop)
@@ -90,10 +103,10 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
         }
 
         Grants grants = await Connection.GrantsAsync(stop).ConfigureAwait(false);
-        if (!grants.Has("PROCESS") || !grants.Has("SELECT", "mysql"))
+        if (!grants.Has("SELECT", "mysql"))
         {
-            sentences.Add($"Without PROCESS and SELECT on *.*, the account cannot see all privileged accounts of "
-                + $"{Name} and their open transactions. Make sure that they do not write.");
+            sentences.Add($"Without SELECT on mysql.*, the account cannot see all privileged accounts of {Name}. "
+                + "Make sure that they do not write.");
         }
 
         return sentences;

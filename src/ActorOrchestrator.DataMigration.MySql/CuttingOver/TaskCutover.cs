@@ -26,8 +26,8 @@ public sealed class TaskCutover
     public bool SetReadOnly { get; init; }
 
     /// <summary>States that you have stopped all writes in another way, such as by locking accounts, and that they have
-    /// reached the sources. The cutover then needs neither <c>read_only</c> nor access to the sources' primaries.
-    /// </summary>
+    /// reached the sources. The cutover then needs neither <c>read_only</c>, nor <c>PROCESS</c>, nor access to the
+    /// sources' primaries.</summary>
     public bool SourcesClosed { get; init; }
 
     /// <summary>Continues even if some data cannot be compared. A difference still refuses the cutover.</summary>

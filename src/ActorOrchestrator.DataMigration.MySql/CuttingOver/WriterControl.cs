@@ -35,6 +35,21 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
         return [.. writable];
     }
 
+    /// <summary>Why there may be writes that the cutover can neither stop nor wait for, as sentences.</summary>
+    public async Task<ImmutableArray<string>> FindUnknownWritersAsync(CancellationToken stop)
+    {
+        List<string> sentences = [.. topology.Unknown];
+        foreach (SourceServer server in topology.Servers)
+        {
+            if (await server.WhyTransactionsAreHiddenAsync(stop).ConfigureAwait(false) is { } sentence)
+            {
+                sentences.Add(sentence);
+            }
+        }
+
+        return [.. sentences];
+    }
+
     /// <summary>Who can write after the servers are closed, as sentences.</summary>
     public async Task<ImmutableArray<string>> FindPrivilegedWritersAsync(CancellationToken stop)
     {

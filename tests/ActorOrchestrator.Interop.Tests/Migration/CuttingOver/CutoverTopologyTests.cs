@@ -39,7 +39,9 @@ public sealed class CutoverTopologyTests
         await primary.ExecuteAsync($"{account}; SET GLOBAL server_id = 1");
         await AssertRefusedAsync("leads to another server");
         await primary.ExecuteAsync($"SET GLOBAL server_id = {primary.Port}");
-        Assert.Matches("Without PROCESS .* the primary", string.Join('\n', await cutover.PlanAsync()));
+        await AssertRefusedAsync("cannot see the open transactions of the source east");
+        await replica.ExecuteAsync("SET sql_log_bin = 0; GRANT PROCESS ON *.* TO ao");
+        await AssertRefusedAsync("cannot see the open transactions of the primary");
 
         // The last order stays in the relay log, and the task alerts about the stopped replica.
         await replica.ExecuteAsync("STOP REPLICA SQL_THREAD");
