@@ -36,8 +36,20 @@ internal sealed record CutoverFacts(TaskView Task)
 
     public SchemaObjects Objects { get; init; } = SchemaObjects.None;
 
+    public EventFacts Events { get; init; } = new();
+
     /// <summary>What the target's account needs in order to create the objects, as sentences.</summary>
     public ImmutableArray<string> MissingPrivileges { get; init; } = [];
+}
+
+/// <summary>What the servers' <c>event_scheduler</c> means for the events, as sentences.</summary>
+internal sealed record EventFacts
+{
+    /// <summary>Why the target would not run the events that a source runs; null if it would.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>The events that stay disabled in the target, because their source does not run them.</summary>
+    public ImmutableArray<string> Dormant { get; init; } = [];
 }
 
 /// <summary>The result of checking the rollback task, as sentences.</summary>

@@ -170,7 +170,8 @@ internal sealed record CutoverPlan
         ImmutableArray<MissingObject> objects = Options.SkipObjects ? [] : Facts.Objects.Missing;
         int creatable = objects.Count(missing => missing.Problem is null);
         yield return $"{VerifyText.Count(creatable, "object")} to create; then the task stops.";
-        foreach (string sentence in objects.Select(WhyNotCreated).OfType<string>())
+        IEnumerable<string?> events = Options.SkipObjects ? [Facts.Events.Obstacle] : [.. Facts.Events.Dormant];
+        foreach (string sentence in objects.Select(WhyNotCreated).Concat(events).OfType<string>())
         {
             yield return sentence;
         }
@@ -215,6 +216,10 @@ internal sealed record CutoverPlan
             refusals.AddRange(facts.Objects.Blind.Select(
                 blind => $"{blind} Or create the objects yourself, and add --skip-objects."));
             refusals.AddRange(facts.MissingPrivileges);
+            if (facts.Events.Obstacle is { } obstacle)
+            {
+                refusals.Add(obstacle);
+            }
         }
 
         return refusals;

@@ -132,6 +132,7 @@ internal sealed class CutoverRunner(
             UnknownWriters = await Writers.FindUnknownWritersAsync(stop).ConfigureAwait(false),
             UncheckedReplicas = [.. topology.UncheckedReplicas],
             PrivilegedWriters = await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false),
+            Events = await _objects.CheckEventsAsync(topology, stop).ConfigureAwait(false),
             IsMarked = cutover.IsMarked,
             HasBegunRollback = task.Record.Cutover is { StartsRollback: true },
             Notes = await FindNotesAsync(stop).ConfigureAwait(false),

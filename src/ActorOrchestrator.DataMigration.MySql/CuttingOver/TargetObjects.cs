@@ -7,7 +7,6 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
 {
     private const int MaxEquivalent = 10_000;
-    private const string EventStatusSql = "SELECT EVENT_SCHEMA,EVENT_NAME,STATUS FROM information_schema.EVENTS";
 
     private readonly List<string> _manualSteps = [];
     private readonly HashSet<MissingObject> _created = [];
@@ -76,40 +75,61 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
         return StepOutcome.Done;
     }
 
+    /// <summary>Foresees what <see cref="EnableEventsAsync"/> will find.</summary>
+    public async Task<EventFacts> CheckEventsAsync(SourceTopology topology, CancellationToken stop)
+    {
+        MovedProgram[] events = await EventsAsync(stop).ConfigureAwait(false);
+        if (events is [])
+        {
+            return new EventFacts();
+        }
+
+        List<EventActivity> upstream = await ReadActivityAsync(topology, stop).ConfigureAwait(false);
+        ILookup<bool, MovedProgram> byRunning = events.ToLookup(one => Runs(one, upstream));
+        return new EventFacts
+        {
+            Obstacle = byRunning[true].Select(one => WhyTargetCannotRun(one.Object)).FirstOrDefault(),
+            Dormant = [.. byRunning[false].Where(one => IsEnabled(one, upstream)).Select(one => Dormant(one.Object))],
+        };
+    }
+
     /// <summary>Enables the events that run on a source or its primary. A replica has all of them disabled.</summary>
     public async Task EnableEventsAsync(SourceTopology topology, CancellationToken stop)
     {
-        MovedProgram[] events =
-        [
-            .. (_found ?? await FindAsync(stop).ConfigureAwait(false)).Programs
-                .Where(one => one.Object is { Kind: ObjectKind.Event, Problem: null } && !cutover.SkipObjects),
-        ];
+        MovedProgram[] events = await EventsAsync(stop).ConfigureAwait(false);
         if (events is [])
         {
             return;
         }
 
-        List<string[]> upstream = [];
-        foreach (SourceServer server in topology.Servers)
+        List<EventActivity> upstream = await ReadActivityAsync(topology, stop).ConfigureAwait(false);
+        if (Array.Find(events, one => Runs(one, upstream)) is { } running
+            && WhyTargetCannotRun(running.Object) is { } obstacle)
         {
-            upstream.AddRange(await server.Connection.QueryAsync(EventStatusSql, stop).ConfigureAwait(false));
+            _manualSteps.Add(obstacle);
         }
 
-        List<string[]> there = await task.Servers.Target.QueryAsync(EventStatusSql, stop).ConfigureAwait(false);
-        foreach ((MissingObject created, _, TableName original, _) in events)
+        if (cutover.SkipObjects)
         {
-            if (Has(there, created.Name, "DISABLED") && Has(upstream, original, "ENABLED"))
-            {
-                await EnableAsync(created, stop).ConfigureAwait(false);
-            }
-            else if (Has(there, created.Name, "DISABLED") && !Has(upstream, original, "DISABLED"))
-            {
-                _manualSteps.Add($"Not enabled: {created}. Enable it if it ran on the source's primary.");
-            }
+            return;
         }
 
-        static bool Has(List<string[]> events, TableName name, string status) => events.Exists(row => row[2].Is(status)
-            && $"{new TableName(row[0], row[1])}".Equals($"{name}", StringComparison.OrdinalIgnoreCase));
+        EventActivity there = await EventActivity.ReadAsync(task.Servers.Target, stop).ConfigureAwait(false);
+        foreach (MovedProgram one in events.Where(one => there.IsDisabled(one.Object.Name)))
+        {
+            if (Runs(one, upstream))
+            {
+                await EnableAsync(one.Object, stop).ConfigureAwait(false);
+            }
+            else if (IsEnabled(one, upstream))
+            {
+                _manualSteps.Add(Dormant(one.Object));
+            }
+            else if (!upstream.Exists(server => server.IsDisabled(one.Original)))
+            {
+                _manualSteps.Add($"Not enabled: {one.Object}. Enable it if it ran on the source's primary.");
+            }
+        }
     }
 
     /// <summary>Drops the triggers and events that a cutover creates, since the task cannot run beside them.</summary>
@@ -127,6 +147,51 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
         }
 
         return sentences;
+    }
+
+    private static bool Runs(MovedProgram one, List<EventActivity> upstream) =>
+        upstream.Exists(server => server.Runs(one.Original));
+
+    private static bool IsEnabled(MovedProgram one, List<EventActivity> upstream) =>
+        upstream.Exists(server => server.IsEnabled(one.Original));
+
+    private static string Dormant(MissingObject one) =>
+        $"Not enabled: {one}. It does not run on the source, whose event_scheduler is off. If it should run in the "
+        + $"target, run there after the cutover: ALTER EVENT {one.Name} ENABLE;";
+
+    private static async Task<List<EventActivity>> ReadActivityAsync(SourceTopology topology, CancellationToken stop)
+    {
+        List<EventActivity> servers = [];
+        foreach (SourceServer server in topology.Servers)
+        {
+            servers.Add(await EventActivity.ReadAsync(server.Connection, stop).ConfigureAwait(false));
+        }
+
+        return servers;
+    }
+
+    private async Task<MovedProgram[]> EventsAsync(CancellationToken stop) =>
+    [
+        .. (_found ?? await FindAsync(stop).ConfigureAwait(false)).Programs
+            .Where(one => one.Object is { Kind: ObjectKind.Event, Problem: null }),
+    ];
+
+    private string? WhyTargetCannotRun(MissingObject running)
+    {
+        ComparedServer target = task.Servers.Target;
+        string scheduler = target.Profile["event_scheduler"];
+        if (scheduler is "ON" || !target.Traits.HasStoredPrograms)
+        {
+            return null;
+        }
+
+        string remedy = (scheduler, target.Profile.IsRds) switch
+        {
+            (_, true) => "Set it to ON in the parameter group.",
+            ("DISABLED", _) => "Set it to ON in the option file, and restart the target.",
+            _ => "Set it to ON in the option file, and run there: SET GLOBAL event_scheduler = ON;",
+        };
+        return $"The source runs events, such as {running}, but the target's event_scheduler is {scheduler}. {remedy}";
     }
 
     // The cutover cannot be abandoned any more, so a refusal must not keep it from ending.

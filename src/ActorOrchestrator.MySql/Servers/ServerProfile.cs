@@ -21,7 +21,8 @@ internal sealed class ServerProfile
         + "'show_gipk_in_create_table_and_information_schema', 'max_statement_time', 'max_execution_time', "
         + "'information_schema_stats_expiry', 'log_bin_trust_function_creators', 'pxc_strict_mode', "
         + "'sql_generate_invisible_primary_key', 'tidb_enable_check_constraint', 'tidb_enable_foreign_key', "
-        + "'rpl_semi_sync_master_enabled', 'rpl_semi_sync_source_enabled', 'lower_case_table_names')";
+        + "'rpl_semi_sync_master_enabled', 'rpl_semi_sync_source_enabled', 'lower_case_table_names', "
+        + "'event_scheduler')";
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.OrdinalIgnoreCase);
 

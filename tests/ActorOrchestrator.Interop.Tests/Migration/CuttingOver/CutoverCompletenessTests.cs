@@ -17,7 +17,8 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
     private const string Schema = """
         CREATE DATABASE shop; CREATE TABLE shop.orders (id INT PRIMARY KEY); INSERT shop.orders VALUES (1);
         CREATE DATABASE archive; CREATE TABLE archive.orders LIKE shop.orders; INSERT archive.orders VALUES (2);
-        CREATE DATABASE billing; CREATE TABLE billing.invoices LIKE shop.orders; INSERT billing.invoices VALUES (3)
+        CREATE DATABASE billing; CREATE TABLE billing.invoices LIKE shop.orders; INSERT billing.invoices VALUES (3);
+        CREATE EVENT shop.tidy ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DO DELETE FROM shop.orders
         """;
 
     private const string Privileges = "SELECT, SHOW VIEW, TRIGGER, EVENT";
@@ -56,12 +57,15 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
     {
         await RevokeAShardAsync();
         await GrantADatabaseLateAsync();
+        await SwapTheSchedulersAsync();
 
         await using ToolProcess ao = _migration.StartAo("task cutover shop --yes --set-read-only");
         await ao.EndAsync("the end of the cutover");
 
         Assert.True(ao.ExitCode is ExitCodes.Done, ao.Output);
         Assert.Matches("VERIFIED +equal", ao.Output);
+        Assert.Equal("DISABLED", await _target.ScalarAsync("SELECT STATUS FROM information_schema.EVENTS"));
+        Assert.Contains("ALTER EVENT `shop`.`tidy` ENABLE;", ao.Output, StringComparison.Ordinal);
     }
 
     private async Task RevokeAShardAsync()
@@ -91,6 +95,16 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
         await _source.ExecuteAsync($"SET sql_log_bin = 0; GRANT {Privileges} ON billing.* TO ao");
         Assert.Contains("id=3 is missing", await RefusalAsync(Cutover.RunAsync()), StringComparison.Ordinal);
         Assert.True((await new TaskVerifier(_migration.Client, "shop") { Repair = true }.RunAsync()).IsEqual);
+    }
+
+    private async Task SwapTheSchedulersAsync()
+    {
+        await _source.ExecuteAsync("SET GLOBAL event_scheduler = ON");
+        Assert.EndsWith("event_scheduler = ON;", await RefusalAsync(Cutover.PlanAsync()), StringComparison.Ordinal);
+
+        await _source.ExecuteAsync("SET GLOBAL event_scheduler = OFF");
+        await _target.ExecuteAsync("SET GLOBAL event_scheduler = ON");
+        Assert.Matches("Not enabled: .*`tidy`.*event_scheduler is off", string.Join('\n', await Cutover.PlanAsync()));
     }
 
     private static async Task<string> RefusalAsync(Task call) =>

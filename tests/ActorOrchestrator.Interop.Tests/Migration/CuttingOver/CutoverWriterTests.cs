@@ -24,6 +24,7 @@ public sealed class CutoverWriterTests
         CREATE EVENT unused ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DISABLE DO DELETE FROM orders
         """;
 
+    private const string RunsEvents = "--event-scheduler=ON";
     private const string Orders = "SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders";
     private const string ReadOnly = "SELECT @@GLOBAL.read_only";
     private const string Enabled =
@@ -35,9 +36,9 @@ public sealed class CutoverWriterTests
     public async Task The_primary_of_a_lagging_replica_is_closed_and_waited_for(bool isMariaDb)
     {
         ServerKind kind = isMariaDb ? ServerKind.MariaDb : ServerKind.MySql;
-        await using LocalServer primary = await Databases.StartAsync(kind);
+        await using LocalServer primary = await Databases.StartAsync(kind, RunsEvents);
         await using LocalServer replica = await Databases.StartAsync(kind, "--log-slave-updates");
-        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
         await replica.ReplicateAsync(primary);
         await replica.ExecuteAsync("SET GLOBAL read_only = ON");
         await primary.ExecuteAsync(Schema);
@@ -137,8 +138,8 @@ public sealed class CutoverWriterTests
     [Fact]
     public async Task An_interrupted_cutover_is_abandoned_before_the_mark_and_completed_after_it()
     {
-        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
-        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
         await source.ExecuteAsync(Schema);
         CutoverReport report;
         await using (EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target))

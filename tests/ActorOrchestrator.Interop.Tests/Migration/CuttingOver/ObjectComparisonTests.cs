@@ -56,7 +56,7 @@ public sealed class ObjectComparisonTests
         await using LocalServer source =
             await Databases.StartAsync(isFromMariaDb ? ServerKind.MariaDb : ServerKind.MySql);
         await using LocalServer target = isToMariaDb
-            ? await Databases.StartAsync(ServerKind.MariaDb)
+            ? await Databases.StartAsync(ServerKind.MariaDb, "--event-scheduler=ON")
             : await Databases.StartAsync(ServerKind.MySql, "--sql-generate-invisible-primary-key=ON");
         await source.ExecuteAsync(Schema);
         await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
