@@ -12,6 +12,9 @@ internal sealed record CutoverFacts(TaskView Task)
     /// <summary>What the task selects and its accounts cannot read, as sentences.</summary>
     public ImmutableArray<string> Unreadable { get; init; } = [];
 
+    /// <summary>The tables that are defined differently, unless the operator has accepted that.</summary>
+    public ImmutableArray<TableResult> DifferingDefinitions { get; init; } = [];
+
     public ImmutableArray<WritableSource> WritableSources { get; init; } = [];
 
     /// <summary>Why there may be servers or transactions that write and cannot be checked, as sentences.</summary>

@@ -206,6 +206,7 @@ internal sealed record CutoverPlan
             refusals.Add("To cut over without what the account cannot read, add --allow-incomplete.");
         }
 
+        refusals.AddRange(Explain([.. facts.DifferingDefinitions], isFinal: false));
         refusals.AddRange(WriterRefusals(facts, options));
         refusals.AddRange(
             from difference in facts.Objects.Differences
@@ -264,9 +265,8 @@ internal sealed record CutoverPlan
         _ => "To continue although some data cannot be compared, add --allow-incomplete.",
     };
 
-    private ImmutableArray<string> ComparisonRefusals(ImmutableArray<TableResult> compared, bool isFinal)
+    private static ImmutableArray<string> Explain(TableResult[] blocking, bool isFinal)
     {
-        TableResult[] blocking = [.. compared.Where(IsBlocking).DistinctBy(table => table.Table)];
         if (blocking is [])
         {
             return [];
@@ -277,6 +277,11 @@ internal sealed record CutoverPlan
             from detail in VerifyText.Details(table with { Remarks = [] })
             select $"{VerifyText.NameOf(table)}: {detail}";
         return [.. findings.Take(MaxDifferencesShown), AdviceFor(blocking, isFinal)];
+    }
+
+    private ImmutableArray<string> ComparisonRefusals(ImmutableArray<TableResult> compared, bool isFinal)
+    {
+        return Explain([.. compared.Where(IsBlocking).DistinctBy(table => table.Table)], isFinal);
 
         // A key that keeps changing is expected for as long as the sources take writes.
         bool IsBlocking(TableResult table) => table.Verdict is Verdict.Differs

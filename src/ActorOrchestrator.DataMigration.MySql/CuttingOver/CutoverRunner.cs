@@ -123,8 +123,14 @@ internal sealed class CutoverRunner(
         _planned = await _objects.FindAsync(stop).ConfigureAwait(false);
         cutover.IsMarked =
             task.Record.Cutover?.Logs is not null && await task.IsMarkedAsync(stop).ConfigureAwait(false);
+        bool isLoaded = task.View.Subtasks.All(TaskGoals.IsLoaded);
+        ImmutableArray<TableResult> differing = isLoaded && !cutover.IsMarked
+            ? await new VerifyJob(task, new VerifyOptions(), progress: null).DefinitionsAsync(stop)
+                .ConfigureAwait(false)
+            : [];
         var facts = new CutoverFacts(task.View)
         {
+            DifferingDefinitions = cutover.RowsOnly ? [] : differing,
             HasRecentVerification = !cutover.IsMarked && Verified is { } last && VerifyJob.IsRecent(last, task.Time)
                 && !await MayHaveFiredTriggersAsync(_planned, stop).ConfigureAwait(false),
             Unreadable = [.. Servers.Unreadable.SelectMany(schema => schema.Gaps)],
@@ -135,7 +141,7 @@ internal sealed class CutoverRunner(
             Events = await _objects.CheckEventsAsync(topology, stop).ConfigureAwait(false),
             IsMarked = cutover.IsMarked,
             HasBegunRollback = task.Record.Cutover is { StartsRollback: true },
-            Notes = await FindNotesAsync(stop).ConfigureAwait(false),
+            Notes = await FindNotesAsync(cutover.RowsOnly ? differing : [], stop).ConfigureAwait(false),
         };
         _warnings.AddRange([.. facts.Unreadable, .. facts.Notes]);
         if (!cutover.SkipObjects)
@@ -146,7 +152,7 @@ internal sealed class CutoverRunner(
             facts = facts with { Objects = _planned, MissingPrivileges = privileges };
         }
 
-        if (cutover.IsMarked || task.View.Subtasks.All(TaskGoals.IsLoaded))
+        if (cutover.IsMarked || isLoaded)
         {
             facts = facts with { Rollback = await _rollback.CheckAsync(_planned, stop).ConfigureAwait(false) };
         }
@@ -157,7 +163,8 @@ internal sealed class CutoverRunner(
         return ThrowIfRefused(CutoverPlan.Of(facts, options));
     }
 
-    private async Task<ImmutableArray<string>> FindNotesAsync(CancellationToken stop)
+    private async Task<ImmutableArray<string>> FindNotesAsync(
+        ImmutableArray<TableResult> accepted, CancellationToken stop)
     {
         if (task.Record.Cutover is { StartsRollback: true })
         {
@@ -168,7 +175,7 @@ internal sealed class CutoverRunner(
         }
 
         ImmutableArray<TableResult> extra = await ExtraTables.FindAsync(task, _planned, stop).ConfigureAwait(false);
-        List<TableResult> keys = [];
+        List<TableResult> keys = [.. accepted.Select(table => table with { Remarks = table.Mismatches })];
         foreach (TableName name in Servers.Tables.Select(table => table.Key))
         {
             if (await Servers.FindAsync(name, stop).ConfigureAwait(false) is { } table)

@@ -29,13 +29,9 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
     {
         StepOutcome outcome = await CreateAsync(plan, missing => missing.IsHarmless, stop).ConfigureAwait(false);
         SchemaObjects found = _created.Count > 0 ? await FindAsync(stop).ConfigureAwait(false) : SchemaObjects.None;
-        string[] digests = [.. found.DifferingTexts.Where(one => _created.Contains(one.Key)).Select(one => one.Value)];
-        if (digests is not [])
-        {
-            ImmutableArray<string> all = [.. task.Record.EquivalentObjects.AddRange(digests).TakeLast(MaxEquivalent)];
-            await task.StoreAsync(task.Record with { EquivalentObjects = all }, stop).ConfigureAwait(false);
-        }
-
+        IEnumerable<string> digests =
+            found.DifferingTexts.Where(one => _created.Contains(one.Key)).Select(one => one.Value);
+        await RecordEquivalentAsync([.. digests], stop).ConfigureAwait(false);
         return outcome;
     }
 
@@ -66,6 +62,13 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
             if (await missing.WasDiscardedAsync(task.Servers, stop).ConfigureAwait(false))
             {
                 return new StepOutcome { Rejected = (missing, "The target accepted the statement, but ignored it.") };
+            }
+
+            if (missing.Kind is ObjectKind.Check
+                && await task.Servers.FindAsync(missing.Name, stop).ConfigureAwait(false) is { } table)
+            {
+                await RecordEquivalentAsync([.. CheckComparison.DigestsOfCreated(table, missing.Constraint)], stop)
+                    .ConfigureAwait(false);
             }
 
             _created.Add(missing);
@@ -168,6 +171,16 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
         }
 
         return servers;
+    }
+
+    private async Task RecordEquivalentAsync(string[] digests, CancellationToken stop)
+    {
+        if (digests is not [])
+        {
+            ImmutableArray<string> all = [.. task.Record.EquivalentObjects.Union(digests, StringComparer.Ordinal)];
+            await task.StoreAsync(task.Record with { EquivalentObjects = [.. all.TakeLast(MaxEquivalent)] }, stop)
+                .ConfigureAwait(false);
+        }
     }
 
     private async Task<MovedProgram[]> EventsAsync(CancellationToken stop) =>

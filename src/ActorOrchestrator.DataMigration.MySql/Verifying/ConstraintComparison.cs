@@ -1,13 +1,12 @@
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
-/// <summary>Compares the indexes, foreign keys and checks of a table with those of its shards, in both directions.
-/// Pure.</summary>
-/// <remarks>A constraint of the source that acts differently in the target is a mismatch. Names, plain indexes and an
-/// operator's own constraints are remarks. Those that the cutover still has to create are neither.</remarks>
+/// <summary>Compares the indexes and foreign keys of a table with those of its shards, in both directions. Pure.
+/// </summary>
+/// <remarks>A constraint that acts differently in the target, or rejects rows that a shard accepts, is a mismatch.
+/// Names and plain indexes are remarks. The constraints that the cutover still has to create are neither.</remarks>
 internal sealed class ConstraintComparison
 {
     private readonly List<string> _mismatches = [];
@@ -28,11 +27,6 @@ internal sealed class ConstraintComparison
             comparison.CompareForeignKeys(shard);
         }
 
-        if (table.Shards is [var only])
-        {
-            comparison.CompareChecks(only.Table);
-        }
-
         return new TableResult(table.Target.Name)
         {
             Mismatches = [.. comparison._mismatches.Distinct(StringComparer.Ordinal)],
@@ -45,23 +39,10 @@ internal sealed class ConstraintComparison
 
     private static bool IsSameName(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Releases print operators and functions differently, and any may add a character set to a literal.
-    /// </summary>
-    private static string Essence(string clause, bool isSameRelease)
-    {
-        List<string> tokens = [];
-        for (var reader = new DdlReader(clause); !reader.IsAtEnd;)
-        {
-            Token token = reader.Any();
-            bool isOperand = token.Kind is not (TokenKind.Word or TokenKind.Symbol);
-            if (isOperand || (isSameRelease && !token.Text.StartsWith('_')))
-            {
-                tokens.Add(token.Text);
-            }
-        }
-
-        return string.Join('\0', tokens);
-    }
+    /// <summary>Whether all rows that satisfy a unique key of the source satisfy one of the target.</summary>
+    private static bool Implies(ShownIndex source, ShownIndex target) => source.IsUnique
+        && source.Parts.All(part => target.Parts.Any(there => there.Name.Is(part.Name)
+            && (there.Length is 0 || (part.Length > 0 && there.Length >= part.Length))));
 
     private void CompareIndexes(Shard shard)
     {
@@ -93,8 +74,20 @@ internal sealed class ConstraintComparison
                 : $"The target lacks the {TextOf(index)}.");
         }
 
+        // A key on a column that only the target has says nothing about the shard's rows.
+        bool IsOfShard(string column) =>
+            column is "" || shard.Table.Column(column) is not null || shard.ValueOf(column) is not null;
+        ShownIndex[] stricter =
+        [
+            .. _table.Target.Indexes.Where(index => index.IsUnique && index.Columns.All(IsOfShard)
+                && !shard.Table.Indexes.Any(own => Implies(own, index))),
+        ];
+        _mismatches.AddRange(stricter.Select(
+            index => $"The target's {TextOf(index)} rejects rows that {shard} accepts. Drop it there."));
         _remarks.AddRange(
-            extra.Where(index => index.IsUnique || !IsMerged).Select(one => $"Only the target has the {TextOf(one)}."));
+            from index in extra.Except(stricter)
+            where index.IsUnique || !IsMerged
+            select $"Only the target has the {TextOf(index)}.");
     }
 
     private void CompareForeignKeys(Shard shard)
@@ -118,35 +111,18 @@ internal sealed class ConstraintComparison
             string[] names = [.. routed.Where(key => IsSame(key, there)).Select(key => key.Name)];
             if (names is [])
             {
-                (there.Cascades ? _mismatches : _remarks).Add($"Only the target has {there}.");
+                // The operator has to write the counterpart of a key that cannot be routed.
+                string[] columns = [.. there.Columns.Where(column => shard.ValueOf(column) is null)];
+                bool isCounterpart = shard.Table.ForeignKeys.Any(key =>
+                    rules.WhyNever(shard.Table.Name, key) is not null
+                    && key.Columns.SequenceEqual(columns, StringComparer.Ordinal));
+                (isCounterpart && !there.Cascades ? _remarks : _mismatches).Add($"Only the target has {there}.");
             }
             else if (!names.Any(name => IsSameName(name, there.Name)))
             {
                 RemarkUnlessMerged(
                     $"The foreign key {Quoted.Write(names[0])} is called {Quoted.Write(there.Name)} in the target.");
             }
-        }
-    }
-
-    /// <summary>An abandoned cutover leaves its checks in the target, and the task does not replicate their changes.
-    /// </summary>
-    private void CompareChecks(ShownTable source)
-    {
-        bool isSameRelease = source.Server.Profile.Version == _table.Target.Server.Profile.Version;
-        List<(string Name, string Clause)> checks = TableObjects.ChecksOf(source.Create);
-        foreach ((string name, string clause) in TableObjects.ChecksOf(_table.Target.Create))
-        {
-            string essence = Essence(clause, isSameRelease);
-            if (checks.Exists(check => Essence(check.Clause, isSameRelease).Is(essence)))
-            {
-                continue;
-            }
-
-            bool hasNamesake = checks.Exists(check => TableObjects.Routed(check.Name, _table).Is(name));
-            (hasNamesake && isSameRelease ? _mismatches : _remarks).Add(hasNamesake
-                ? $"The check {Quoted.Write(name)} has another text in the target. Drop it there, and the cutover "
-                    + "creates it."
-                : $"Only the target has the check {Quoted.Write(name)}.");
         }
     }
 

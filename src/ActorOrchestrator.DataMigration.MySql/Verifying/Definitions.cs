@@ -7,7 +7,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 /// mismatch; a column with more room, or a missing plain index, is only remarked on. Pure.</summary>
 /// <param name="table">As the servers show it.</param>
 /// <param name="collations">Those of the target.</param>
-internal sealed class Definitions(ComparedTable table, Collations collations)
+/// <param name="equivalent">See <see cref="VerifyRecord.EquivalentObjects"/>.</param>
+internal sealed class Definitions(ComparedTable table, Collations collations, ImmutableArray<string> equivalent)
 {
     private readonly List<string> _mismatches = [];
     private readonly List<string> _remarks = [];
@@ -26,7 +27,7 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
         }
 
         TableResult keys = ConstraintComparison.Of(table);
-        _mismatches.AddRange(keys.Mismatches);
+        _mismatches.AddRange([.. keys.Mismatches, .. CheckComparison.Mismatches(table, equivalent)]);
         _remarks.AddRange(keys.Remarks);
 
         IEnumerable<string> gaps =
@@ -68,6 +69,9 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
         _ => "is plain",
     };
 
+    private static bool AcceptsOnlyJson(ShownTable owner, ShownColumn column) => column.Type.Name is "JSON"
+        || owner.Create.Contains($"CHECK (json_valid({column.Sql}))", StringComparison.OrdinalIgnoreCase);
+
     private void Compare(Shard shard, ShownColumn column)
     {
         if (table.Target.Column(column.Name) is not { } there)
@@ -85,6 +89,11 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
         if (!holds || !there.Type.Name.Is(column.Type.Name))
         {
             Differs(!holds, $"is {TextOf(there)}", TextOf(column));
+        }
+
+        if (holds && AcceptsOnlyJson(table.Target, there) && !AcceptsOnlyJson(shard.Table, column))
+        {
+            Differs(isMismatch: true, "accepts only JSON", "any text");
         }
 
         if (column.IsNullable != there.IsNullable && !there.IsGenerated && (column.IsNullable || !IsMerged))

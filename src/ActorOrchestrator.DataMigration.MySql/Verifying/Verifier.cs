@@ -47,6 +47,19 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
             (rows, start, isFirst) => isFirst ? rows.SomeAsync(start, lookups, stop) : rows.AllAsync(start, stop),
             stop);
 
+    /// <summary>Compares no rows, and waits for the task only if the definitions differ.</summary>
+    public async Task<ImmutableArray<string>> FindMismatchesAsync(TableName name, CancellationToken stop)
+    {
+        ComparedTable? table = await servers.FindAsync(name, stop).ConfigureAwait(false);
+        if (Judge(name, table).Mismatches.IsEmpty)
+        {
+            return [];
+        }
+
+        (_, TableResult result) = await CompareDefinitionsAsync(name, table, stop).ConfigureAwait(false);
+        return result.Mismatches;
+    }
+
     private async Task<TableResult> CompareAsync(
         TableName name, bool isDescribed, Func<TableComparison, TableResult, bool, Task<TableResult>> compare,
         CancellationToken stop)
@@ -125,7 +138,7 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
 
     private TableResult Judge(TableName name, ComparedTable? table) => table is null
         ? new TableResult(name) { Mismatches = ["The target lacks the table. Copy it with `ao task copy`."] }
-        : new Definitions(table, servers.Collations).Compare();
+        : new Definitions(table, servers.Collations, options.EquivalentObjects).Compare();
 
     private async Task<bool> HasSourceAsync(TableName name, CancellationToken stop)
     {

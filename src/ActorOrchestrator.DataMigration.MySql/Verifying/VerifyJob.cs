@@ -168,10 +168,34 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
         return await EndAsync(result, stop).ConfigureAwait(false);
     }
 
+    /// <summary>The tables whose definitions differ. It compares no rows, and stores nothing.</summary>
+    public async Task<ImmutableArray<TableResult>> DefinitionsAsync(CancellationToken stop)
+    {
+        Verifier verifier = VerifierOf((_, _) => Task.CompletedTask);
+        List<TableResult> differing = [];
+        foreach (TableName name in task.Servers.Tables.Select(table => table.Key))
+        {
+            if (await verifier.FindMismatchesAsync(name, stop).ConfigureAwait(false) is [_, ..] mismatches)
+            {
+                differing.Add(new TableResult(name) { Mismatches = mismatches });
+            }
+        }
+
+        return [.. differing];
+    }
+
     private static bool IsOpen(TableResult table) => table.Bound is not null;
 
     private Verifier VerifierOf(Func<TableResult, CancellationToken, Task> onProgress) => new(
-        task.Servers, task.Progress, options with { WhyShared = task.WhyShared, OnProgress = onProgress }, task.Time);
+        task.Servers,
+        task.Progress,
+        options with
+        {
+            EquivalentObjects = task.Record.EquivalentObjects,
+            WhyShared = task.WhyShared,
+            OnProgress = onProgress,
+        },
+        task.Time);
 
     private async Task<VerifyResult> EndAsync(VerifyResult result, CancellationToken stop)
     {

@@ -19,6 +19,9 @@ internal sealed record VerifyOptions
     /// <summary>Whether a mismatch of definitions is only remarked on.</summary>
     public bool ComparesOnlyRows { get; init; }
 
+    /// <inheritdoc cref="VerifyRecord.EquivalentObjects"/>
+    public ImmutableArray<string> EquivalentObjects { get; init; } = [];
+
     /// <summary>Why others write to a table of the target, too; null if nobody does.</summary>
     public Func<TableName, string?> WhyShared { get; init; } = _ => null;
 

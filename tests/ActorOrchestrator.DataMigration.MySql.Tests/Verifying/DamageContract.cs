@@ -185,9 +185,12 @@ public sealed class DamageContract(SourceServers servers)
     [InlineData("ALTER TABLE t DROP KEY u, ADD UNIQUE u (u(2))", "Differs", "`u` has another definition")]
     [InlineData("ALTER TABLE t RENAME KEY u TO w", "Equal", "unique key `u` is called `w`")]
     [InlineData("ALTER TABLE t ADD KEY (v)", "Equal", "Only the target has the index `v`")]
-    [InlineData("ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES t (id)", "Equal", "Only the target has CONSTRAINT")]
+    [InlineData("ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES t (id)", "Differs", "Only the target has CONSTRAINT")]
     [InlineData("ALTER TABLE t ADD CONSTRAINT low CHECK (v <= 9)", "Differs", "check `low` has another text")]
-    [InlineData("ALTER TABLE t ADD CONSTRAINT own CHECK (v > 0)", "Equal", "Only the target has the check `own`")]
+    [InlineData("ALTER TABLE t ADD CONSTRAINT own CHECK (v > 0)", "Differs", "Only the target has the check `own`")]
+    [InlineData("ALTER TABLE t ADD UNIQUE (v)", "Differs", "unique key `v` rejects rows")]
+    [InlineData("ALTER TABLE t ADD UNIQUE (v, u)", "Equal", "Only the target has the unique key `v`")]
+    [InlineData("ALTER TABLE t MODIFY j JSON", "Differs", "`j` accepts only JSON")]
     [InlineData("DROP TABLE t", "Differs", "lacks the table")]
     [InlineData("ALTER TABLE t ADD w INT", "Incomplete", "Only the target has the column `w`")]
     [InlineData("ALTER TABLE t MODIFY v DECIMAL(20,2) DEFAULT 1", "Equal", "`v` is DECIMAL")]
@@ -195,8 +198,8 @@ public sealed class DamageContract(SourceServers servers)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, """
             CREATE TABLE t (id INT PRIMARY KEY, v INT DEFAULT 1, u CHAR(3) UNIQUE, p INT, CONSTRAINT low CHECK (v < 9),
-                CONSTRAINT up FOREIGN KEY (p) REFERENCES t (id) ON DELETE CASCADE) CHARSET utf8mb4;
-            INSERT t VALUES (1, 2, 'a', NULL)
+                j LONGTEXT, CONSTRAINT up FOREIGN KEY (p) REFERENCES t (id) ON DELETE CASCADE) CHARSET utf8mb4;
+            INSERT t VALUES (1, 2, 'a', NULL, NULL)
             """);
         await using Comparison comparison = await Comparison.OfAsync(subtask);
 

@@ -67,7 +67,7 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         ComparedTable table = (await both.FindAsync(new(subtask.Name, "t"), default))!;
 
         Assert.Empty(TableObjects.Of(table));
-        Assert.Empty(ConstraintComparison.Of(table).Remarks);
+        Assert.Empty(CheckComparison.Mismatches(table, equivalent: []));
     }
 
     [Theory]

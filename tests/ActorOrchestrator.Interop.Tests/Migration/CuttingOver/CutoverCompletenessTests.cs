@@ -57,6 +57,7 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
     {
         await RevokeAShardAsync();
         await GrantADatabaseLateAsync();
+        await LeaveACheckBehindAsync();
         await SwapTheSchedulersAsync();
 
         await using ToolProcess ao = _migration.StartAo("task cutover shop --yes --set-read-only");
@@ -95,6 +96,22 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
         await _source.ExecuteAsync($"SET sql_log_bin = 0; GRANT {Privileges} ON billing.* TO ao");
         Assert.Contains("id=3 is missing", await RefusalAsync(Cutover.RunAsync()), StringComparison.Ordinal);
         Assert.True((await new TaskVerifier(_migration.Client, "shop") { Repair = true }.RunAsync()).IsEqual);
+    }
+
+    private async Task LeaveACheckBehindAsync()
+    {
+        // Both shards had it when the table was created, and one has dropped it since.
+        const string Add = "ALTER TABLE shop.orders ADD CONSTRAINT small CHECK (id < 9)";
+        await _source.ExecuteAsync(Add);
+        await _target.ExecuteAsync(Add);
+
+        MigrationException refused = await Assert.ThrowsAsync<MigrationException>(() => Cutover.PlanAsync());
+
+        Assert.Matches("`small`, which rejects rows that `archive`.`orders`", refused.Details[0]);
+        Assert.Contains(
+            refused.Details[0], await new TaskCutover(_migration.Client, "shop") { RowsOnly = true }.PlanAsync(),
+            StringComparer.Ordinal);
+        await _target.ExecuteAsync(refused.Details[0].Split(": ")[^1]);
     }
 
     private async Task SwapTheSchedulersAsync()

@@ -17,6 +17,7 @@ public sealed class ObjectComparisonTests
         CREATE DATABASE shop; USE shop;
         CREATE TABLE links (id INT PRIMARY KEY, kind ENUM('near', 'far') NOT NULL DEFAULT 'near') CHARSET binary;
         CREATE TABLE tags (post INT NOT NULL, tag VARCHAR(9), seen DATETIME, price DECIMAL(6, 2), hidden BOOL);
+        ALTER TABLE tags ADD CONSTRAINT cheap CHECK (price < 99), ADD CONSTRAINT odd CHECK (hidden OR post % 2);
         CREATE FUNCTION tax() RETURNS INT DETERMINISTIC RETURN 16;
         CREATE FUNCTION label(id INT) RETURNS VARCHAR(20) DETERMINISTIC COMMENT 'it''s' RETURN CONCAT('ä', id);
         CREATE FUNCTION net(x DECIMAL(6, 2)) RETURNS DECIMAL(6, 2) UNSIGNED NO SQL RETURN x;
@@ -44,7 +45,8 @@ public sealed class ObjectComparisonTests
     private const string Release = """
         USE shop; DROP FUNCTION tax; CREATE FUNCTION tax() RETURNS INT DETERMINISTIC RETURN 19;
         ALTER VIEW shown AS SELECT id FROM links WHERE id >= 2; ALTER EVENT tidy DO CALL purge_tags(60);
-        DROP TRIGGER second; DROP FUNCTION net
+        DROP TRIGGER second; DROP FUNCTION net;
+        ALTER TABLE tags DROP CONSTRAINT cheap; ALTER TABLE tags ADD CONSTRAINT cheap CHECK (price <= 99)
         """;
 
     [Theory]
@@ -80,12 +82,12 @@ public sealed class ObjectComparisonTests
 
         Assert.Equal("", string.Join('\n', [.. same.Details, .. same.MissingObjects]));
         Assert.Equal(
-            ["second", "shown", "tax", "tidy"],
+            ["second", "shown", "tags", "tax", "tidy"],
             changed.DifferingTables.Select(name => name.Table).Order(StringComparer.Ordinal));
         Assert.Contains(
             "`shop`.`net`: Note: Only the target has this function.", changed.Details, StringComparer.Ordinal);
         Assert.True(changed.HasDifferences);
-        Assert.Equal(4, (await Assert.ThrowsAsync<MigrationException>(() => cutover.PlanAsync())).Details.Length);
+        Assert.Equal(6, (await Assert.ThrowsAsync<MigrationException>(() => cutover.PlanAsync())).Details.Length);
         Assert.True((await new TaskVerifier(migration.Client, "shop") { RowsOnly = true }.RunAsync()).IsEqual);
     }
 
