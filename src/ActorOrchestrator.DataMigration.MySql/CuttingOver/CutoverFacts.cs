@@ -78,7 +78,7 @@ internal sealed record WritableSource(string Name, string? MissingPrivilege = nu
 /// <summary>The options of <see cref="TaskCutover"/> that affect the plan.</summary>
 internal sealed record CutoverOptions(
     bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false, bool SourcesClosed = false,
-    bool StartRollback = false);
+    bool StartRollback = false, bool WritesRollbackFiles = false);
 
 /// <summary>What a step has observed.</summary>
 internal sealed record StepOutcome

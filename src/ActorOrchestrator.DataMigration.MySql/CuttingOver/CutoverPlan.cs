@@ -133,9 +133,13 @@ internal sealed record CutoverPlan
     private ImmutableArray<string> DescribeRollback()
     {
         RollbackFacts rollback = Facts.Rollback;
-        string passed = Options.StartRollback
-            ? "The sources' triggers and events are dropped there, and the rollback task is started."
-            : "The rollback task has passed its check.";
+        string passed = Options switch
+        {
+            { StartRollback: true } =>
+                "The sources' triggers and events are dropped there, and the rollback task is started.",
+            { WritesRollbackFiles: true } => "The rollback task has passed its check.",
+            _ => "The rollback task has passed its check. To get its files, add --way-back FOLDER.",
+        };
         return [.. rollback.Obstacles.DefaultIfEmpty(passed), .. rollback.Warnings];
     }
 

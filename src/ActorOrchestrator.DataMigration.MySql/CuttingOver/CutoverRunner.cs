@@ -20,6 +20,7 @@ internal sealed class CutoverRunner(
     private readonly TaskWaiter _waiter = new(task.Time, cutover.Timeout, cutover.Progress);
     private readonly TargetObjects _objects = new(task, cutover);
     private readonly List<string> _warnings = [];
+    private readonly List<string> _serverSteps = [];
     private readonly CutoverRollback _rollback = new(client, task, topology, cutover);
     private SchemaObjects _planned = SchemaObjects.None;
     private bool _hasLateWrites;
@@ -67,7 +68,7 @@ internal sealed class CutoverRunner(
         }
 
         ImmutableArray<string> rollbackFindings = [.. _rollback.Facts.Errors, .. _rollback.Facts.Warnings];
-        foreach (string finding in rollbackFindings)
+        foreach (string finding in cutover.WantsRollback ? rollbackFindings : [])
         {
             cutover.Report(finding);
         }
@@ -82,7 +83,7 @@ internal sealed class CutoverRunner(
             Verdict = _hasLateWrites ? Verdict.Differs : VerdictOf(task.Record.Cutover!),
             Outage = task.Time.GetElapsedTime(Writers.ClosedAt!.Value),
             TargetPosition = TargetPosition,
-            ManualSteps = IsTargetReadOnly ? _objects.ManualSteps.Add(OpenTargetAdvice) : _objects.ManualSteps,
+            ManualSteps = [.. _objects.ManualSteps, .. _serverSteps],
             Warnings = [.. _warnings],
             RollbackFiles = _rollback.Files,
             NoRollbackReason = _rollback.Facts.WhyImpossible,
@@ -159,7 +160,7 @@ internal sealed class CutoverRunner(
 
         var options = new CutoverOptions(
             cutover.SetReadOnly, cutover.AllowIncomplete, cutover.SkipObjects, cutover.SourcesClosed,
-            cutover.StartRollback);
+            cutover.StartRollback, WritesRollbackFiles: cutover.RollbackFolder is not null);
         return ThrowIfRefused(CutoverPlan.Of(facts, options));
     }
 
@@ -381,6 +382,12 @@ internal sealed class CutoverRunner(
         CutoverProgress progress = task.Record.Cutover!;
         _hasLateWrites = await HasLateWritesAsync(progress, stop).ConfigureAwait(false);
         _warnings.AddRange(await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false));
+        _serverSteps.AddRange(await Writers.AdviseOnRestartsAsync(stop).ConfigureAwait(false));
+        if (IsTargetReadOnly)
+        {
+            _serverSteps.Add(OpenTargetAdvice);
+        }
+
         if (_hasLateWrites)
         {
             IEnumerable<string> places =

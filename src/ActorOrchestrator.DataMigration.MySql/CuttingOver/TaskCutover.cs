@@ -73,6 +73,8 @@ public sealed class TaskCutover
     /// <summary>Whether a run has marked the target, or found it marked.</summary>
     internal bool IsMarked { get; set; }
 
+    internal bool WantsRollback => StartRollback || RollbackFolder is not null;
+
     /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
     internal string ClosedSourcesAdvice => "The sources are still closed. " + (IsMarked, StartRollback) switch
     {

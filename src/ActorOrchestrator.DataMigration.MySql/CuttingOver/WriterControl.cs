@@ -111,6 +111,26 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
         await WaitForReplicationAsync(stop).ConfigureAwait(false);
     }
 
+    /// <summary>How to keep the closed servers closed, as sentences: a restart undoes SET GLOBAL.</summary>
+    public async Task<List<string>> AdviseOnRestartsAsync(CancellationToken stop)
+    {
+        List<string> sentences = [];
+
+        // RDS keeps the setting in a parameter group, and the target has to be reopened.
+        foreach (SourceServer server in topology.Servers.Where(one => !one.IsTarget && !one.Connection.Profile.IsRds))
+        {
+            WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
+            if (access is not WriteAccess.All)
+            {
+                string variable = access is WriteAccess.None ? "super_read_only" : "read_only";
+                sentences.Add($"A restart makes {server.Name} writable again, unless its option file has "
+                    + $"{variable} = ON. Add that there.");
+            }
+        }
+
+        return sentences;
+    }
+
     /// <summary>Gives each server that a cutover has closed the access that it had before.</summary>
     /// <returns>What was done, and what is left to do, as sentences.</returns>
     public async Task<List<string>> ReopenAsync(CancellationToken stop)

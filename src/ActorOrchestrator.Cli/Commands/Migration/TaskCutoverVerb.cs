@@ -91,7 +91,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         try
         {
             CutoverReport result = await cutover.RunAsync(stop);
-            call.Print(ReportOf(name, result));
+            call.Print(ReportOf(name, cutover, result));
             return result.HasLateWrites ? ExitCodes.Differs : ExitCodes.Done;
         }
         catch when (cutover.HasClosedSources)
@@ -122,7 +122,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             Sentence = string.Join('\n', steps.Prepend(heading)),
         };
 
-    private static Report ReportOf(string task, CutoverReport result)
+    private static Report ReportOf(string task, TaskCutover cutover, CutoverReport result)
     {
         BinlogCheckpoint? end = result.TargetPosition;
         var report = Report.One(
@@ -136,43 +136,41 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         document["rollbackTasks"] = Values.Json(result.RollbackTasks);
         document["wayBack"] = new JsonObject(
             result.RollbackFiles.Select(file => KeyValuePair.Create(file.Name, (JsonNode?)file.Text)));
+        string nextStep = result.HasLateWrites
+            ? "The task is stopped. Do not use the target before it has the late write."
+            : "The task is stopped. Point the applications at the target.";
+        ImmutableArray<string>[] paragraphs =
+        [
+            cutover.WantsRollback ? [.. result.RollbackFindings, .. RollbackLines(cutover, result)] : [],
+            result.Warnings,
+            result.ManualSteps,
+            [nextStep],
+        ];
         return report with
         {
             Document = document,
-            Lines =
-            [
-                .. result.ManualSteps.IsEmpty ? [] : result.ManualSteps.Prepend(""),
-                .. result.Warnings.IsEmpty ? [] : result.Warnings.Prepend(""),
-                "",
-                result.HasLateWrites
-                    ? "The task is stopped. Do not use the target before it has the late write."
-                    : "The task is stopped. Point the applications at the target.",
-                .. result.RollbackFindings,
-                .. RollbackLines(result),
-            ],
+            Lines = [.. paragraphs.Where(lines => !lines.IsEmpty).SelectMany(lines => lines.Prepend(""))],
         };
     }
 
-    private static IEnumerable<string> RollbackLines(CutoverReport result)
+    private static IEnumerable<string> RollbackLines(TaskCutover cutover, CutoverReport result)
     {
         if (result.NoRollbackReason is { } reason)
         {
             return [$"No rollback is possible: {reason}."];
         }
 
-        if (!result.RollbackTasks.IsEmpty)
+        if (cutover is { StartRollback: false, RollbackFolder: { } folder })
         {
-            return result.RollbackTasks.Select(
-                name => $"The rollback task is running. To roll back, run "
-                    + $"`ao task cutover {ShellWord.Of(name)} --set-read-only`.");
+            return
+            [
+                "To roll back, turn super_read_only off on former MySQL sources. Then lock the applications' accounts "
+                + "on all former sources, drop the triggers and events there, turn read_only off, and start:",
+                .. result.RollbackFiles.Select(file => $"  {Path.Combine(folder, file.Name)}"),
+            ];
         }
 
-        return
-        [
-            "To roll back, turn super_read_only off on former MySQL sources. Then lock the applications' accounts on "
-            + "all former sources, drop the triggers and events there, turn read_only off, and start:",
-            .. result.RollbackFiles.SelectMany(
-                file => file.Text.TrimEnd().Split('\n').Prepend($"# {file.Name}").Prepend("")),
-        ];
+        return result.RollbackTasks.Select(name =>
+            $"The rollback task is running. To roll back, run `ao task cutover {ShellWord.Of(name)} --set-read-only`.");
     }
 }

@@ -142,7 +142,9 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync("task cutover shop --yes --timeout 5s", ExitCodes.StillGoing);
         Assert.Null(await _target.ScalarAsync("SHOW TRIGGERS FROM shop"));
         Assert.Contains("is abandoned", await AoAsync("task cutover shop --yes --abandon"), StringComparison.Ordinal);
-        await AoAsync($"task cutover shop --yes --set-read-only --way-back {_folder.FullName}");
+        Assert.Matches(
+            @"task-back\.yaml\n(?s:.*)Point the applications at the target\.\s*\z",
+            await AoAsync($"task cutover shop --yes --set-read-only --way-back {_folder.FullName}"));
     }
 
     private async Task GoBackAsync()

@@ -67,6 +67,9 @@ public sealed class CutoverCompletenessTests : IAsyncLifetime
         Assert.Matches("VERIFIED +equal", ao.Output);
         Assert.Equal("DISABLED", await _target.ScalarAsync("SELECT STATUS FROM information_schema.EVENTS"));
         Assert.Contains("ALTER EVENT `shop`.`tidy` ENABLE;", ao.Output, StringComparison.Ordinal);
+        Assert.Contains("A restart makes the source east writable", ao.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("rollback", ao.Output, StringComparison.Ordinal);
+        Assert.EndsWith("Point the applications at the target.", ao.Output.TrimEnd(), StringComparison.Ordinal);
     }
 
     private async Task RevokeAShardAsync()

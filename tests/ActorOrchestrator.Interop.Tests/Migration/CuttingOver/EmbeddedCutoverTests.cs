@@ -108,7 +108,7 @@ public sealed class EmbeddedCutoverTests : IDisposable
         CutoverReport report = await new TaskCutover(client, "shop") { SkipObjects = true }.RunAsync();
 
         Assert.True(report.IsFullyVerified);
-        Assert.Equal("Not created: the trigger `shop`.`doubled`.", Assert.Single(report.ManualSteps));
+        Assert.Equal("Not created: the trigger `shop`.`doubled`.", report.ManualSteps[0]);
         Assert.Equal("12", await target.ScalarAsync("SELECT total FROM shop.orders WHERE id = 1"));
         Assert.Null(await target.ScalarAsync("SHOW TRIGGERS FROM shop"));
         await RealTime.UntilAsync(async () => await client.GetTaskAsync("shop") is null);

@@ -106,7 +106,7 @@ public sealed partial class RollbackTests
         var back = new TaskCutover(migration.Client, "shop-back") { SetReadOnly = true };
         await FollowAdviceAsync(back, source);
         CutoverReport returned = await back.RunAsync();
-        Assert.EndsWith("read_only = OFF;", Assert.Single(returned.ManualSteps), StringComparison.Ordinal);
+        Assert.EndsWith("read_only = OFF;", returned.ManualSteps[^1], StringComparison.Ordinal);
         await source.ExecuteAsync("INSERT shop.orders VALUES (2, 2)");
         Assert.Equal("1,2", await source.ScalarAsync(Ledger));
         Assert.Contains(
