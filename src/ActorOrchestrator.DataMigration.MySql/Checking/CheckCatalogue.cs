@@ -80,8 +80,9 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4814",
             "Keys of merged tables can collide.",
-            "Each shard generates its AUTO_INCREMENT values independently.",
-            "Give each shard its own range, or set extract-source or extract-table in the route."),
+            "Each shard generates its AUTO_INCREMENT values independently, or all shards have the same rows.",
+            "Give each shard its own range, or set extract-source or extract-table in the route. Exclude a table that "
+                + "is the same on all shards on all sources but one."),
         new(
             "AO-CHK-4815",
             "An online schema change is in progress.",

@@ -37,7 +37,20 @@ internal sealed class CheckedServer
     public string this[string variable] => Profile[variable];
 
     /// <summary>Connects and runs checks. A failure of the server is a finding.</summary>
-    public static async Task VisitAsync(
+    public static Task VisitAsync(
+        string name, DatabaseServer login, CheckReport report, Func<CheckedServer, Task> check,
+        CancellationToken stop) =>
+        RevisitAsync(
+            name, login, report,
+            async server =>
+            {
+                await server.CheckAsync(login, report, stop).ConfigureAwait(false);
+                await check(server).ConfigureAwait(false);
+            },
+            stop);
+
+    /// <summary>The same without the checks that every server gets, whose findings would be repeated.</summary>
+    public static async Task RevisitAsync(
         string name, DatabaseServer login, CheckReport report, Func<CheckedServer, Task> check, CancellationToken stop)
     {
         MySqlConnection? connection = null;
@@ -49,7 +62,6 @@ internal sealed class CheckedServer
             {
                 var server = new CheckedServer(name, connection);
                 await server.ReadAsync(stop).ConfigureAwait(false);
-                await server.CheckAsync(login, report, stop).ConfigureAwait(false);
                 await check(server).ConfigureAwait(false);
             }
         }

@@ -194,6 +194,8 @@ public sealed class MySqlCheck
 
             // Shards of a running task differ for as long as a DDL waits.
             ShardCheck.Run(task, all.Where(table => !started.Contains(table.Source)), report);
+            await new SharedTableCheck(subtasks, report)
+                .RunAsync(all.Where(table => !started.Contains(table.Source)), stop).ConfigureAwait(false);
             return all;
         }
     }

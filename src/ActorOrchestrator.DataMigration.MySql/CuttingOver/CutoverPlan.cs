@@ -202,6 +202,8 @@ internal sealed record CutoverPlan
         if (facts.Task.Verified?.Findings.Any(table => table.HasWrongRows) is true)
         {
             refusals.Add(facts.Task.Difference!);
+            refusals.AddRange(facts.Task.Verified.Findings.Where(table => table.HasCollidingShards)
+                .Select(table => $"{table.Table}: {VerifyText.CollidingShards}").Take(MaxDifferencesShown));
         }
 
         if (!options.AllowIncomplete && !facts.Unreadable.IsEmpty)
@@ -260,6 +262,7 @@ internal sealed record CutoverPlan
 
     private static string AdviceFor(TableResult[] tables, bool isFinal) => tables switch
     {
+        _ when tables.All(table => table.HasCollidingShards) => "`ao task verify` shows all differences.",
         _ when tables.Any(table => table.HasWrongRows) =>
             "`ao task verify` shows all differences, and its option --repair fixes the rows.",
         _ when tables.Any(table => !table.Mismatches.IsEmpty) =>

@@ -54,7 +54,8 @@ internal static class TargetCatalogue
             "AO-TGT-4710",
             "A row has a duplicate key on the target.",
             "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",
-            "Change the key or its collation on the target, or run ao task verify <task> --repair for a wrong row."),
+            "Change the key or its collation on the target, or run ao task verify <task> --repair for a wrong row. "
+                + "Exclude a table that is the same on all shards on all sources but one."),
         new(
             "AO-TGT-4711",
             "A row does not fit its table on the target.",

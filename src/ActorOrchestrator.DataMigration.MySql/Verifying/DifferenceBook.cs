@@ -66,6 +66,8 @@ internal sealed class DifferenceBook(TableReader reader, VerifyOptions options)
             Extra = Result.Extra + found.Differences.Count(one => one.IsExtra),
             Different = Result.Different + found.Differences.Count(one => !one.IsMissing && !one.IsExtra),
             Undecided = Result.Undecided + found.Undecided,
+            HasCollidingShards = Result.HasCollidingShards
+                || (!_table.Key.IsEmpty && found.Differences.Exists(one => one.Source.Count > 1)),
         };
         Result = found.Halt is null ? Result : Result.WithGap($"Some keys cannot be decided: {found.Halt}.");
     }

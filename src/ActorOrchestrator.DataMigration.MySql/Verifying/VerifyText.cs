@@ -1,11 +1,14 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
 /// <summary>The result of a comparison in words. Pure.</summary>
 internal static class VerifyText
 {
+    public const string CollidingShards = $"Several shards have the same key. {RowErrors.SharedTableAdvice}";
+
     private const int MaxNotes = 20;
 
     /// <summary>Such as <c>equal (12,000 rows in 3 tables)</c>.</summary>
@@ -32,6 +35,7 @@ internal static class VerifyText
         return
         [
             .. table.Mismatches,
+            .. table.HasCollidingShards ? new[] { CollidingShards } : [],
             .. table.Samples,
             .. counted > table.Samples.Length
                 ? new[] { $"{Count(counted - table.Samples.Length, "key")} not listed." }

@@ -115,6 +115,10 @@ internal sealed record TableResult(TableName Table)
     /// <summary>Keys that differed, and are equal now.</summary>
     public long Repaired { get; init; }
 
+    /// <summary>Whether a key that differs is on several shards, which no repair can fix.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasCollidingShards { get; init; }
+
     /// <summary>Differences of the definitions that can change or lose rows.</summary>
     public ImmutableArray<string> Mismatches { get => field.IsDefault ? [] : field; init; }
 

@@ -18,6 +18,10 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     private const string Table = "CREATE TABLE a_b.";
     private const string Child = $"{Table}c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES a_b.t1 (id)";
     private const string Wider = $"{Table}t2 (id INT PRIMARY KEY, v INT, w INT)";
+    private const string Twins = "ALTER TABLE a_b.t1 ADD p POINT, ADD j JSON, ADD b BIT(3); "
+        + $"INSERT a_b.t1 VALUES (1, NULL, POINT(1, 2), '[]', 5); {Table}t2 LIKE a_b.t1; "
+        + "INSERT a_b.t2 SELECT * FROM a_b.t1";
+
     private const string Trigger = "CREATE TRIGGER a_b.g AFTER INSERT ON";
     private const string Sharded = "shard-mode: pessimistic";
     private const string Incremental = "task-mode: incremental";
@@ -59,6 +63,10 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData(Wider, "shard-mode: optimistic", "")]
     [InlineData($"{Table}t2 (id INT PRIMARY KEY, v DATE)", "shard-mode: optimistic", "E4813")]
     [InlineData($"ALTER TABLE a_b.t1 MODIFY id INT AUTO_INCREMENT; {Table}t2 LIKE a_b.t1", "is-sharding: on", "W4814")]
+    [InlineData(Twins, Sharded, "E4814")]
+    [InlineData($"{Twins}; UPDATE a_b.t2 SET id = 2", Sharded, "")]
+    [InlineData($"{Twins}; {Table}t3 LIKE a_b.t1", Sharded, "E4814")]
+    [InlineData(Twins, $"{Sharded}\n{Incremental}", "W4809 W4814")]
     [InlineData($"{Table}_t1_gho LIKE a_b.t1", "online-ddl: true", "E4815")]
     [InlineData("DO 0", Incremental, "W4809")]
     public async Task A_fault_of_the_source_is_found(string sql, string fields, string expected)

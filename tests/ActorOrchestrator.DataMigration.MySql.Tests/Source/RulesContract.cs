@@ -47,7 +47,7 @@ public sealed class RulesContract(SourceServers servers)
 
         await ExpectAsync(subtask, $"{expected} 3,9");
         await subtask.WriteAsync("INSERT t VALUES (3, 3)");
-        await subtask.FailsAsync("AO-TGT-4710", "collides");
+        await subtask.FailsAsync("AO-TGT-4710", "exclude it on all sources but one");
     }
 
     [Fact]

@@ -175,6 +175,24 @@ public sealed class DamageContract(SourceServers servers)
         Assert.Equal($"id=1 differs: v=…'{same}b' (target: …'{same}c')", Assert.Single(result.Samples));
     }
 
+    [Fact]
+    public async Task A_table_that_is_the_same_on_all_shards_is_to_be_excluded()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            "CREATE TABLE t (id INT PRIMARY KEY); CREATE TABLE u LIKE t; INSERT t VALUES (1); INSERT u VALUES (1)");
+        subtask.Config = subtask.Config with
+        {
+            Routes = [new RouteRule(subtask.Name, "u", subtask.Name, "t")],
+            Settings = subtask.Config.Settings with { OnDuplicate = DuplicateRows.Ignore },
+        };
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+
+        TableResult result = Assert.Single(await comparison.AllAsync());
+
+        Assert.Contains("on all sources but one", VerifyText.Details(result).First(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("ALTER TABLE t DROP v", "Differs", "lacks the column `v`")]
     [InlineData("ALTER TABLE t MODIFY v TINYINT DEFAULT 1", "Differs", "`v` is TINYINT")]

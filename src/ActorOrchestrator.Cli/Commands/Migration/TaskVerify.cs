@@ -103,7 +103,7 @@ internal sealed class TaskVerify : MigrationVerb
                     + $"`ao task objects {name}` has their SQL.",
             found.MayHaveHiddenObjects ? $"The accounts may not see all objects: run `ao task objects {name}`." : null,
             $"Task {task}: {found}.",
-            tables.Any(one => one is { HasWrongRows: true, Repaired: 0 })
+            tables.Any(one => one is { HasWrongRows: true, Repaired: 0, HasCollidingShards: false })
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."
                 : null,
             tables.Any(one => !one.Mismatches.IsEmpty)

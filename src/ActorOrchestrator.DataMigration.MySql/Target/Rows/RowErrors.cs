@@ -10,6 +10,9 @@ internal static class RowErrors
     public const string DuplicateCode = "AO-TGT-4710";
     public const string ForeignKeyCode = "AO-TGT-4716";
 
+    public const string SharedTableAdvice = "If the table is the same on all shards, such as a list of countries, "
+        + "exclude it on all sources but one, with ignore-tables.";
+
     private const string Resume = ServerErrors.Resume;
     private const int RowIsReferenced = 1451;
     private const int NoReferencedRow = 1452;
@@ -46,9 +49,9 @@ internal static class RowErrors
         _ => new(
             DuplicateCode,
             $"{Subject(row)} collides with a row in {row.Kind.Target}: {Said(failure)}. "
-            + $"{OtherCollations(row.Kind, table)}To keep both, change that key on the target. If the target's row is "
-            + $"only an old copy of this one, delete it there, {Resume} After the full copy, {Repair} replaces all "
-            + "such rows.",
+            + $"{OtherCollations(row.Kind, table)}{SharedTableAdvice} Keep the source whose row the target has. "
+            + "To keep both rows, change that key on the target. If the target's row is only an old copy of this one, "
+            + $"delete it there, {Resume} After the full copy, {Repair} replaces all such rows.",
             cause: failure)
         {
             Misfit = row.Kind.Target,
