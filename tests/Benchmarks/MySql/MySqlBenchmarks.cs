@@ -20,6 +20,7 @@ internal static class MySqlBenchmarks
         new("apply-mysql", "the same between MySQL servers; peer: MySQL's replica", _ => ApplyToMySqlAsync()),
         new("oltp", "sysbench's oltp_write_only, which must be installed; peer: MariaDB's replica", _ => OltpAsync()),
         new("scattered", "updates of scattered keys in sysbench's tables; the same peer", _ => ScatteredAsync()),
+        new("merge", "a task merges three shards; peer: MariaDB's multi-source replication", _ => MergeAsync()),
         new("copy", "a subtask copies a table; peer: mariadb-dump | mariadb", _ => CopyAsync()),
         new("large", "growth of the working set for one row; peer: its size", _ => LargeRowAsync()),
         new("verify", "compare a table; peer: pt-table-checksum. Runs only if named", _ => VerifyAsync()),
@@ -114,6 +115,13 @@ internal static class MySqlBenchmarks
             string keys = isRandom ? "random" : "evenly spaced";
             yield return Beside($"transactions of 1,000 {keys} keys", rates[1], rates[0], ratio: 1);
         }
+    }
+
+    private static async IAsyncEnumerable<Figure> MergeAsync()
+    {
+        await using ShardMerge merge = await ShardMerge.StartAsync(shards: 3, rowsOfEach: Scaled(200_000));
+        double[] rates = await MediansAsync(merge.ReplicateAsync, merge.MigrateAsync);
+        yield return new Figure("3 shards, transactions of 1,000 rows", rates[1], "rows/s") { Peer = rates[0] };
     }
 
     private static async IAsyncEnumerable<Figure> LargeRowAsync()

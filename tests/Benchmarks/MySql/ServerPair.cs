@@ -9,6 +9,9 @@ internal sealed class ServerPair(LocalServer source, LocalServer target) : IAsyn
     /// <summary>The source's log, from before the table was created.</summary>
     public const string Log = "binlog.000001";
 
+    public const string Schema = "CREATE DATABASE shop;CREATE TABLE shop.orders (id BIGINT PRIMARY KEY, customer INT, "
+        + "name VARCHAR(40), amount DECIMAL(10,2), created DATETIME, note TEXT, KEY (customer))";
+
     public LocalServer Source => source;
 
     public LocalServer Target => target;
@@ -22,18 +25,19 @@ internal sealed class ServerPair(LocalServer source, LocalServer target) : IAsyn
 
     public static async Task<ServerPair> StartAsync(ServerKind kind = ServerKind.MariaDb)
     {
+        var pair = new ServerPair(await StartServerAsync(kind), await StartServerAsync(kind));
+        await pair.Source.ExecuteAsync($"{pair.ResetLog};{Schema}");
+        return pair;
+    }
+
+    public static Task<LocalServer> StartServerAsync(ServerKind kind)
+    {
         string[] flags =
         [
             "--innodb-buffer-pool-size=512M", "--log-slave-updates", "--max-allowed-packet=256M",
             kind is ServerKind.MariaDb ? "--innodb-log-file-size=256M" : "--innodb-redo-log-capacity=256M",
         ];
-        var pair = new ServerPair(
-            await LocalServer.StartAsync(kind, TimeProvider.System, flags),
-            await LocalServer.StartAsync(kind, TimeProvider.System, flags));
-        await pair.Source.ExecuteAsync(
-            $"{pair.ResetLog};CREATE DATABASE shop;CREATE TABLE shop.orders (id BIGINT PRIMARY KEY, customer INT, "
-            + "name VARCHAR(40), amount DECIMAL(10,2), created DATETIME, note TEXT, KEY (customer))");
-        return pair;
+        return LocalServer.StartAsync(kind, TimeProvider.System, flags);
     }
 
     /// <summary>Adds rows in transactions of a size.</summary>
@@ -43,10 +47,10 @@ internal sealed class ServerPair(LocalServer source, LocalServer target) : IAsyn
 
     /// <summary>Updates four fifths of the rows and deletes the others, in transactions of a size.</summary>
     /// <returns>How many changes that is.</returns>
-    public async Task<int> ChangeAsync(int rows, int size)
+    public async Task<int> ChangeAsync(int rows, int size, int first = 0)
     {
         await RunAsync(rows / size, at => (at % 5 is 4 ? "DELETE FROM orders" : "UPDATE orders SET amount=amount+1")
-            + $" WHERE id BETWEEN {(at * size) + 1} AND {(at + 1) * size}");
+            + $" WHERE id BETWEEN {first + (at * size) + 1} AND {first + ((at + 1) * size)}");
         return rows;
     }
 
