@@ -5,8 +5,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
 /// <summary>Compares the indexes and foreign keys of a table with those of its shards, in both directions. Pure.
 /// </summary>
-/// <remarks>A constraint that acts differently in the target, or rejects rows that a shard accepts, is a mismatch.
-/// Names and plain indexes are remarks. The constraints that the cutover still has to create are neither.</remarks>
+/// <remarks>A constraint that acts differently in the target is a mismatch. So is an extra foreign key, which the
+/// source may have dropped without the task. Names and extra indexes are remarks. The constraints that the cutover
+/// still has to create are neither.</remarks>
 internal sealed class ConstraintComparison
 {
     private readonly List<string> _mismatches = [];
@@ -39,11 +40,6 @@ internal sealed class ConstraintComparison
 
     private static bool IsSameName(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Whether all rows that satisfy a unique key of the source satisfy one of the target.</summary>
-    private static bool Implies(ShownIndex source, ShownIndex target) => source.IsUnique
-        && source.Parts.All(part => target.Parts.Any(there => there.Name.Is(part.Name)
-            && (there.Length is 0 || (part.Length > 0 && there.Length >= part.Length))));
-
     private void CompareIndexes(Shard shard)
     {
         IndexColumn[] Own(ShownIndex index) => [.. index.Parts.Where(part => shard.ValueOf(part.Name) is null)];
@@ -74,20 +70,8 @@ internal sealed class ConstraintComparison
                 : $"The target lacks the {TextOf(index)}.");
         }
 
-        // A key on a column that only the target has says nothing about the shard's rows.
-        bool IsOfShard(string column) =>
-            column is "" || shard.Table.Column(column) is not null || shard.ValueOf(column) is not null;
-        ShownIndex[] stricter =
-        [
-            .. _table.Target.Indexes.Where(index => index.IsUnique && index.Columns.All(IsOfShard)
-                && !shard.Table.Indexes.Any(own => Implies(own, index))),
-        ];
-        _mismatches.AddRange(stricter.Select(
-            index => $"The target's {TextOf(index)} rejects rows that {shard} accepts. Drop it there."));
         _remarks.AddRange(
-            from index in extra.Except(stricter)
-            where index.IsUnique || !IsMerged
-            select $"Only the target has the {TextOf(index)}.");
+            extra.Where(index => index.IsUnique || !IsMerged).Select(one => $"Only the target has the {TextOf(one)}."));
     }
 
     private void CompareForeignKeys(Shard shard)

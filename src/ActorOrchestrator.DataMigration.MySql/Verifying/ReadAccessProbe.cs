@@ -31,20 +31,26 @@ internal sealed class ReadAccessProbe(ComparedServer server, RoutedTables listed
 
     private string Subject => $"The account on the {server.Name}";
 
-    /// <summary>The names and patterns that select databases. Without any, the task selects all of them.</summary>
+    /// <summary>The names and patterns that select databases.</summary>
     private IEnumerable<string> SchemaRules
     {
         get
         {
             string[] ofTables = [.. Filter.DoTables.Select(rule => rule.DbName)];
             bool doTablesDecide = Filter.DoDbs.IsEmpty || (ofTables is not [] && ofTables.All(IsName));
-            IEnumerable<string> rules = doTablesDecide ? ofTables.DefaultIfEmpty("*") : Filter.DoDbs;
+            IEnumerable<string> rules = doTablesDecide ? ofTables : Filter.DoDbs;
             return rules.Union(ofTables.Where(IsName), StringComparer.Ordinal);
         }
     }
 
     public async Task<ImmutableArray<UnreadableScope>> RunAsync(CancellationToken stop)
     {
+        // A task that names nothing selects its tables by the account's grants.
+        if (Filter is { DoDbs.IsEmpty: true, DoTables.IsEmpty: true })
+        {
+            return [];
+        }
+
         if (grants.Has("SELECT") && !grants.RevokedSchemas.Any()
             && await MayReadAsync(new TableName(UnusedName, UnusedName), stop).ConfigureAwait(false))
         {

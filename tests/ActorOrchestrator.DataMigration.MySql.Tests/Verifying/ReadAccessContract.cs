@@ -30,7 +30,7 @@ public sealed class ReadAccessContract(SourceServers servers)
     [InlineData("@*", "SELECT ON @.*", "selects those that match @*")]
     [InlineData("@*", "SELECT ON `@%`.*", "")]
     [InlineData("~^@", "LOCK TABLES ON *.*", "may not read all of `@`")]
-    [InlineData("", "SELECT ON @.*", "selects all of them")]
+    [InlineData("", "SELECT ON @.*", "")]
     public async Task What_the_account_cannot_read_is_named_until_it_is_granted(
         string selected, string grants, string words)
     {
