@@ -134,7 +134,7 @@ internal sealed class TaskProgress(
             return null;
         }
 
-        Dictionary<string, string> sources = servers.Sources
+        var sources = servers.Sources
             .ToDictionary(IdOf, source => source.Config.Source, StringComparer.Ordinal);
         List<string[]> rows = await servers.Target.QueryAsync(
             $"SELECT name,value,subtask FROM {_meta.Note} WHERE subtask IN ({string.Join(',', sources.Keys)}) "

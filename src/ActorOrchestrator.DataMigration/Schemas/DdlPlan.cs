@@ -160,7 +160,9 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         static bool IsNull(ColumnSchema column) => column is { IsNullable: true, Default: null };
 
         IEnumerable<DdlStatement> written = step.Origin!.Statements.SelectMany(one => one.Read());
-        foreach (AddColumn add in written.OfType<AddColumn>().Where(one => step.Sql.Contains(one.ToSql(step.Target))))
+        IEnumerable<AddColumn> executed =
+            written.OfType<AddColumn>().Where(one => step.Sql.Contains(one.ToSql(step.Target), StringComparer.Ordinal));
+        foreach (AddColumn add in executed)
         {
             if (draft.OriginOf(add.Column) is { Generated: null } there
                 && IsNull(there) != IsNull(add.Definition.Column))

@@ -31,7 +31,7 @@ internal static class ShardDdls
     {
         ImmutableArray<string?> changes =
             [.. ddls.Where(ddl => !IsIdle(Read(ddl), before)).Select(ddl => Repeated(ddl, before))];
-        return changes.Contains(null) ? null : [.. changes.OfType<string>()];
+        return changes.Any(ddl => ddl is null) ? null : [.. changes.OfType<string>()];
     }
 
     public static bool ChangeOnlyIndexes(IEnumerable<string> ddls) => ddls.Select(Read).All(IsIndex);

@@ -1,7 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.ShardDdl;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 
 namespace ActorOrchestrator.DataMigration.Workers.Reporting;
 

@@ -57,9 +57,15 @@ internal sealed class SubtaskRunner(
         async pump =>
         {
             _answeredAt = setting.Time.GetTimestamp();
-            await (answer is DdlAnswer.Membership next
-                ? _rounds!.CarryOutAsync(next.Orders, stop)
-                : pump.JumpAsync(_tracker.Core.Answer(State, answer), stop)).ConfigureAwait(false);
+            if (answer is DdlAnswer.Membership next)
+            {
+                await _rounds!.CarryOutAsync(next.Orders, stop).ConfigureAwait(false);
+            }
+            else
+            {
+                await pump.JumpAsync(_tracker.Core.Answer(State, answer), stop).ConfigureAwait(false);
+            }
+
             return Outcome(0);
         },
         stop);
@@ -225,7 +231,11 @@ internal sealed class SubtaskRunner(
     private async ValueTask<StepOutcome> AdmitAsync(EventPump pump, CancellationToken stop)
     {
         pump.HasLateTable = false;
-        await (_rounds?.AdmitAsync(stop, hasNews: true) ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        if (_rounds is not null)
+        {
+            await _rounds.AdmitAsync(stop, hasNews: true).ConfigureAwait(false);
+        }
+
         return Outcome(0);
     }
 
@@ -254,7 +264,11 @@ internal sealed class SubtaskRunner(
     private async ValueTask<StepOutcome> MoveAsync(EventPump pump, CancellationToken stop)
     {
         int events = await pump.MoveAsync(stop).ConfigureAwait(false);
-        await (_rounds?.ReviewAsync(stop) ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        if (_rounds is not null)
+        {
+            await _rounds.ReviewAsync(stop).ConfigureAwait(false);
+        }
+
         if (events > 0 || !pump.IsAtEnd)
         {
             return Outcome(events);

@@ -86,7 +86,7 @@ internal sealed class AppHistory(Random random)
 
     private string? FreeColumn(AppTable table) => FreeName(ColumnNames, table.Columns.Select(column => column.Name));
 
-    private bool HasChildren(AppTable table) => Tables.Exists(other => other.Parent?.Table == table.Name);
+    private bool HasChildren(AppTable table) => Tables.Exists(other => table.Name.Is(other.Parent?.Table ?? ""));
 
     private AppColumn NewColumn(string name) => random.Next(20) switch
     {
@@ -138,7 +138,7 @@ internal sealed class AppHistory(Random random)
     private static AppTable Without(AppTable table, AppColumn column) => table with
     {
         Columns = table.Columns.Remove(column),
-        Indexes = table.Indexes.RemoveAll(index => index.Column == column.Name),
+        Indexes = table.Indexes.RemoveAll(index => index.Column.Is(column.Name)),
     };
 
     private void DropColumn(AppTable table)
@@ -175,7 +175,7 @@ internal sealed class AppHistory(Random random)
         {
             Columns = table.Columns.Replace(old, column),
             Indexes = table.Indexes.ConvertAll(
-                index => index.Column == old.Name ? index with { Column = name } : index),
+                index => index.Column.Is(old.Name) ? index with { Column = name } : index),
         });
     }
 
@@ -247,7 +247,7 @@ internal sealed class AppHistory(Random random)
 
         string sql = random.Pick($"RENAME TABLE {table.Name} TO {name}", $"ALTER TABLE {table.Name} RENAME TO {name}");
         _steps.Add(new AppStep(sql, Tables.Replace(table, table with { Name = name }).ConvertAll(other =>
-            other.Parent is { } key && key.Table == table.Name
+            other.Parent is { } key && key.Table.Is(table.Name)
                 ? other with { Parent = (key.Constraint, name) }
                 : other)));
     }

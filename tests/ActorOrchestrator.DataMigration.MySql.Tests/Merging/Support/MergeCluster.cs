@@ -141,7 +141,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
                 $"-- {one.Config.Source}: {one.Stage} {one.Unit} {one.Code} {one.Reason} {one.WaitsFor}",
                 .. one.Parked, .. one.Warnings]))
             .Concat(picture.Locks.Select(one => $"-- lock {one.Id}: {one.State} {one.Owner}")));
-        if (status != _status)
+        if (!status.Is(_status))
         {
             Log.Add(_status = status);
         }
@@ -198,7 +198,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
     private string DatabaseOf(int shard) => $"{Name}_{shard}";
 
     private IEnumerable<string> DatabasesOf(string source) =>
-        Enumerable.Range(0, _sourceOf.Length).Where(shard => _sourceOf[shard] == source).Select(DatabaseOf);
+        Enumerable.Range(0, _sourceOf.Length).Where(shard => _sourceOf[shard].Is(source)).Select(DatabaseOf);
 
     private void Configure(IServiceCollection services)
     {

@@ -31,7 +31,7 @@ internal static class MergeJudge
         IEnumerable<string> left = picture.View.Snapshot.All(picture.View.Keys.ShardSources)
             .SelectMany(source => source.Value.Remains, (_, remains) => remains.Target.Table);
         IEnumerable<string> different = shards.Where(one => isLevel && !left.Contains(one.Name, StringComparer.Ordinal))
-            .Where(one => target.GetValueOrDefault(one.Name)?.Definition != one.Shard.Definition)
+            .Where(one => !one.Shard.Definition.Is(target.GetValueOrDefault(one.Name)?.Definition ?? ""))
             .Select(one => one.Name);
         foreach (string name in larger.Union(different, StringComparer.Ordinal))
         {
@@ -41,7 +41,7 @@ internal static class MergeJudge
                     .Any(warning => warning.Contains($"`{cluster.Name}`.`{name}`", StringComparison.Ordinal)),
                 () => $"No warning names {name}, which has {target.GetValueOrDefault(name)?.Rows.Count} rows for "
                     + $"{expected.GetValueOrDefault(name)}.\ntarget: {target.GetValueOrDefault(name)?.Definition}\n"
-                    + $"shards: {shards.Find(one => one.Name == name).Shard?.Definition}");
+                    + $"shards: {shards.Find(one => one.Name.Is(name)).Shard?.Definition}");
         }
     }
 
@@ -70,7 +70,7 @@ internal static class MergeJudge
         Dictionary<string, Table> tables = new(StringComparer.Ordinal);
         foreach (IGrouping<string, string> table in columns.GroupBy(column => column[0]!, column => column[1]!))
         {
-            IEnumerable<string> parts = columns.Concat(indexes).Concat(keys).Where(part => part[0] == table.Key)
+            IEnumerable<string> parts = columns.Concat(indexes).Concat(keys).Where(part => table.Key.Is(part[0]!))
                 .Select(part => string.Join(' ', part[1..]));
             string values = string.Join(',', table.Select(name => $"CAST(`{name}` AS CHAR)"));
             IReadOnlyList<string?[]> rows = await server.QueryAsync($"SELECT {values} FROM {database}.{table.Key}");

@@ -89,7 +89,7 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random)
     private bool LooksOlderThanItIs(List<AppStep> history) => _shards[1..].Any(shard =>
         Enumerable.Range(_reached, Math.Max(0, shard.Version - _reached)).Any(step =>
             history[step - 1].Tables.Except(history[step].Tables, ReferenceEqualityComparer.Instance).Cast<AppTable>()
-                .Any(left => history[shard.Version - 1].Tables.Exists(now => now.Definition == left.Definition))));
+                .Any(left => history[shard.Version - 1].Tables.Exists(now => now.Definition.Is(left.Definition)))));
 
     private async Task MoveAsync()
     {
