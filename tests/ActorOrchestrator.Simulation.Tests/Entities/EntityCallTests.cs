@@ -67,7 +67,7 @@ public sealed class EntityCallTests
 
         JobException failure = Assert.Throws<JobException>(() => test.Call("a", "1", id: "x"));
 
-        Assert.Contains("enqueued command", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("was enqueued or discarded, and has no reply", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]
