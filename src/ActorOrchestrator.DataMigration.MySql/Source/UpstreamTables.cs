@@ -34,7 +34,8 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
     {
         if (LossOf(scope, table, keys) is { } loss)
         {
-            throw new RunnerException("AO-SRC-4617", $"{loss} Run ao task update <file>, then {scope.Resume}");
+            throw new RunnerException(
+                "AO-SRC-4617", $"{loss} Pause the task, run ao task update <file>, then {scope.Resume}");
         }
     }
 

@@ -51,6 +51,20 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         column.IsAutoIncrement || (column.Default is { IsExpression: true, Text: var text }
             && (Calls(text, Unrepeatable, table) || (isSpread && Calls(text, Clocks, table))));
 
+    public static bool NamesColumn(string expression, TableSchema table)
+    {
+        for (var reader = new DdlReader(expression); !reader.IsAtEnd; _ = reader.Any())
+        {
+            if (reader.Peek(0) is { Kind: TokenKind.Word or TokenKind.Name } token
+                && table.Column(token.Text.ToLowerInvariant()) is not null)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>Whether an expression uses one of some functions. A column may have the name of one.</summary>
     private static bool Calls(string expression, ImmutableArray<string> functions, TableSchema table)
     {

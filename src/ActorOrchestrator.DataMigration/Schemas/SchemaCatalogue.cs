@@ -7,7 +7,7 @@ internal static class SchemaCatalogue
     [
         new("AO-DDL-5150", "An online schema change has reached its cutover, but online-ddl is off.",
             "gh-ost or pt-online-schema-change has replaced a migrated table by its altered copy.",
-            "Set online-ddl: true, and run ao dm task update <file>, then ao dm task resume <task>."),
+            "Set online-ddl: true, and run ao task pause <task>, ao task update <file> and ao task resume <task>."),
         new("AO-DDL-5151", "The cutover of an online schema change cannot be followed.",
             "The task began after the tool did, or the ghost table is not the real table with the tool's changes.",
             "Replace the cutover with the tool's ALTER TABLE: ao dm statement replace <task> -s <source>."),

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 
 namespace ActorOrchestrator.DataMigration.Workers;
 
@@ -18,8 +19,8 @@ internal static class OptimistShard
         {
             // Whatever was decided later than to leave the table ends that: it is read again, and asks again.
             if (Find(work, shard, parked).Operation is not { } operation
-                || operation.Value is { Stage: ConflictStage.Resolved }
-                    or { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked })
+                || (operation.Value.Stage is ConflictStage.Resolved && !AwaitsExecutor(work, shard, operation.Value))
+                || operation.Value is { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked })
             {
                 answers.Add(new DdlAnswer.Unpark(parked));
             }
@@ -35,6 +36,11 @@ internal static class OptimistShard
         if (ddl.Operation > 0)
         {
             return Acknowledge(work, shard, runner, ddl, now);
+        }
+
+        if (now.Operation is { } redirect && AwaitsExecutor(work, shard, redirect.Value))
+        {
+            return [new DdlAnswer.Park(ddl.Position, redirect.State.ModRevision)];
         }
 
         bool isAnswered = now.Operation?.State.ModRevision >= now.Info?.State.ModRevision;
@@ -88,6 +94,13 @@ internal static class OptimistShard
             _ => [],
         };
     }
+
+    /// <summary>Whether a redirected table would get no answer yet, because another one has to execute the DDL first.
+    /// It must not hold up its source meanwhile: after a restart, that DDL may be further on in the same log.</summary>
+    private static bool AwaitsExecutor(WorkerTick work, ShardId shard, OptimistOperation told) =>
+        told is { Stage: ConflictStage.Resolved, Executor: not "" }
+        && work.Snapshot.Entries(work.Keys.OptimistOperations, shard.Task).Any(other => other.Key.Name.Is(told.Executor)
+            && other.Value.Value is { Stage: ConflictStage.Resolved } or { Stage: ConflictStage.None, Done: false });
 
     private static bool IsAbout(OptimistInfo info, DdlWait ddl) =>
         info.Position.Equals(ddl.Position, StringComparison.Ordinal) && info.Ddls.SequenceEqual(ddl.Ddls)

@@ -37,6 +37,20 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.AssertMergedAsync(isLevel: false);
         });
 
+    [Theory]
+    [InlineData("TIMESTAMP NULL ON UPDATE CURRENT_TIMESTAMP")]
+    [InlineData("INT DEFAULT (a + 1)")]
+    public Task A_column_that_an_update_fills_in_the_target_is_copied_when_its_shard_adds_it(string definition) =>
+        RunAsync("shard-mode: optimistic\nauto-recopy: true", Table, async cluster =>
+        {
+            await cluster.RunAsync(0, $"ALTER TABLE t ADD u {definition}");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(1, $"UPDATE t SET a = 9; ALTER TABLE t ADD u {definition}");
+
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
     [Fact]
     public Task The_rows_of_a_truncated_shard_stay_with_a_warning_until_the_table_is_copied() =>
         RunAsync("shard-mode: pessimistic", Table, async cluster =>

@@ -93,6 +93,31 @@ public sealed class WorkerShardTests : WorkerPlay
     }
 
     [Fact]
+    public void A_redirected_table_lets_its_source_read_on_until_the_executor_has_done_its_part()
+    {
+        ShardTableId executor = new("t1", "s1", "shard_2", "t_1");
+        var execute = new OptimistOperation(Target, ConflictStage.None) { Ddls = ["ALTER"] };
+        Serve(ShardMode.Optimistic);
+        Worker.Put(Keys.OptimistOperations, executor, execute);
+        Worker.Put(
+            Keys.OptimistOperations, new ShardTableId("t1", "s1", "shard_1", "t_1"),
+            new OptimistOperation(Target, ConflictStage.Resolved) { Executor = executor.Name });
+
+        // As after a restart, the source reaches the redirected table first.
+        Report(Sharded(new DdlWait("1:10", Target, Table) { Ddls = ["ALTER"], Before = "A", After = ["B"] }));
+        Settle();
+        Assert.IsType<DdlAnswer.Park>(Assert.Single(Order.Answers));
+
+        Report(Sharded() with { Parked = Sharded().Parked.Add(Table, "conflict") });
+        Settle();
+        Assert.Empty(Order.Answers);
+
+        Worker.Put(Keys.OptimistOperations, executor, execute with { Done = true });
+        Worker.Tick();
+        Assert.IsType<DdlAnswer.Unpark>(Assert.Single(Order.Answers));
+    }
+
+    [Fact]
     public void What_is_too_large_to_be_told_holds_the_subtask_with_a_reason()
     {
         Serve(ShardMode.Optimistic);

@@ -48,8 +48,14 @@ internal sealed partial record OptimistLock
     private static bool LosesValues(AlterTable?[] parts, TableSchema before, TableSchema[] others) =>
         others is not [] && (ShardDdls.RenamedColumns(parts, before).Any() || parts.Any(part =>
             part is AddColumn { Definition.Column: var column } && before.Column(column.Name) is null
-            && DdlPlan.HasUnloggedValues(column, before, isSpread: true)
+            && (DdlPlan.HasUnloggedValues(column, before, isSpread: true) || DependsOnUpdates(column, before))
             && others.Any(other => other.Column(column.Name) is not null)));
+
+    /// <summary>Whether the target has given a shard's rows other values than its own ADD COLUMN gives them, if it has
+    /// updated them in between.</summary>
+    private static bool DependsOnUpdates(ColumnSchema column, TableSchema table) => column.IsUpdateTime
+        || (column.Default is { IsExpression: true, Text: var expression }
+            && DdlPlan.NamesColumn(expression, table));
 
     /// <summary>Whether another table is still at a definition that this one has had. Its columns can have the names
     /// that this one wants by chance, such as before <c>DROP b, RENAME a TO b</c>.</summary>

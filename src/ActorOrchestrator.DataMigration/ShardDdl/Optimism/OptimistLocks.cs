@@ -64,9 +64,14 @@ internal static class OptimistLocks
             HasConflict = told.Stage is ConflictStage.Detected or ConflictStage.Error,
             Ddls = DdlsOf(reading, table),
             Reason = told.Message,
-            Advice = told.Stage is ConflictStage.SkipAndWaitForRedirect
-                ? "Wait: it resolves when the other tables have made the same change."
-                : "",
+            Advice = told.Stage switch
+            {
+                ConflictStage.SkipAndWaitForRedirect =>
+                    "Wait: it resolves when the other tables have made the same change.",
+                ConflictStage.Error => "Wait for the other tables, or copy the merged table again: ao task copy "
+                    + $"{common.Id.Task} {ShellWord.Of(common.Id.Target)}. An unlock can leave wrong values.",
+                _ => "",
+            },
             Suggestion = $"ao dm lock unlock {ShellWord.Of($"{common.Id}")} -s {ShellWord.Of(table.Source)} "
                 + $"-t {ShellWord.Of(new TableName(table.Schema, table.Table))} --action exec",
         };

@@ -32,9 +32,14 @@ internal static class UnlockPreview
                select other.Key.Name,
         ];
         string becomes = $"The target table becomes {schema.Definition()}.";
-        return misfits is []
+        ImmutableArray<string> notes = misfits is []
             ? [becomes]
             : [becomes, $"Rows of {NameList.Of([.. misfits])} do not fit it, and will stop their subtasks."];
+        return notes.AddRange(
+            from add in change.Ddls.Select(ShardDdls.Read).OfType<AddColumn>()
+            where before.Dropped.ContainsKey(before.Id.Column(add.Column, table))
+            select $"The rows of {table.Name} keep the values that {Quoted.Write(add.Column)} had before its drop. For "
+                + $"the source's values, run ao task copy {before.Id.Task} {ShellWord.Of(before.Id.Target)}.");
     }
 
     private static bool TryApply(ImmutableArray<string> ddls, ref TableSchema schema, out string reason)

@@ -76,8 +76,8 @@ internal static class SyncCatalogue
             "An expression filter cannot be evaluated for a row.",
             "Its expression names a column that the table or the event does not have, or compares values that are not "
                 + "comparable.",
-            "Correct expression-filter in the task's file, and run ao dm task update <file>, then ao dm task resume "
-            + "<task>."),
+            "Correct expression-filter in the task's file, and run ao task pause <task>, ao task update <file> and "
+            + "ao task resume <task>."),
         new(
             "AO-WRK-4237",
             "The row to change was not found.",

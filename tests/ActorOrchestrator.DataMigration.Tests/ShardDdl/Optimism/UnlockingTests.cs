@@ -122,6 +122,22 @@ public sealed class UnlockingTests
     }
 
     [Fact]
+    public void Forcing_a_column_that_was_dropped_and_added_again_says_that_the_old_values_stay()
+    {
+        var world = new OptimistWorld(2, "c INT");
+        world.Alter("t1", "DROP COLUMN c");
+        world.Settle();
+        world.Alter("t1", "ADD COLUMN c INT");
+        world.Settle();
+
+        string advice = Assert.Single(world.Views).Advice;
+        var forced = Assert.IsType<Ruling.Accept>(world.Ask(new MigrationCommand.Unlock(Lock) { Execute = true }));
+
+        Assert.Contains("ao task copy", advice, StringComparison.Ordinal);
+        Assert.Matches("keep the values that `c` had before its drop.*ao task copy", forced.Notes[^1]);
+    }
+
+    [Fact]
     public void Locks_of_other_modes_are_not_ours()
     {
         var world = new OptimistWorld(1);
