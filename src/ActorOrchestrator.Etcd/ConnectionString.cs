@@ -31,10 +31,16 @@ internal static class ConnectionString
             return options;
         }
 
-        foreach ((string name, string value) in Split(text))
+        // An unknown name may be the rest of a password whose semicolon is not quoted.
+        foreach ((int at, (string name, string value)) in Split(text).Index())
         {
-            Action<EtcdClientOptions, string> set = Settings.GetValueOrDefault(name)
-                ?? throw Invalid($"has the unknown setting '{name}'. Allowed: {string.Join(", ", Settings.Keys)}");
+            Action<EtcdClientOptions, string> set = Settings.GetValueOrDefault(name) ?? throw Invalid(
+                $"has an unknown name in setting {at + 1}. Allowed: {string.Join(", ", Settings.Keys)}");
+            if (set != Settings["Password"] && ContainsSetting(value))
+            {
+                throw Invalid($"has another setting inside setting {at + 1}. Separate settings with semicolons");
+            }
+
             set(options, value);
         }
 
@@ -49,6 +55,11 @@ internal static class ConnectionString
             ? throw Invalid($"has TLS settings, but the endpoint {plain} is not https")
             : options;
     }
+
+    /// <summary>After a missing semicolon, a user or a path has the password, and later errors would quote it.
+    /// </summary>
+    private static bool ContainsSetting(string value) => value.Split('=')[..^1].Any(before =>
+        Settings.Keys.Any(name => before.TrimEnd().EndsWith(name, StringComparison.OrdinalIgnoreCase)));
 
     private static IEnumerable<(string Name, string Value)> Split(string text)
     {

@@ -22,7 +22,10 @@ public sealed class ConnectionStringTests
     }
 
     [Theory]
-    [InlineData("Endpoints=a;Pasword=hunter2", "unknown setting 'pasword'")]
+    [InlineData("Endpoints=a;Pasword=hunter2", "unknown name in setting 2")]
+    [InlineData("Endpoints=a;Password=x;hunter2=y", "unknown name in setting 3")]
+    [InlineData("Endpoints=a;User=shop Password=hunter2", "another setting inside setting 2")]
+    [InlineData("Endpoints=https://a;CaFile=ca.crt,password = hunter2", "another setting inside setting 2")]
     [InlineData("User=shop;Password=hunter2", "has no Endpoints")]
     [InlineData("Endpoints=a,Password=hunter2", "semicolons")]
     [InlineData("Endpoints=a;Password=x;hunter2", "in quotes")]

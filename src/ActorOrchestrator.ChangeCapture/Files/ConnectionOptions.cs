@@ -55,6 +55,11 @@ internal sealed class ConnectionOptions
                 throw new FormatException($"Option number {at + 1} is unknown. {advice}");
             }
 
+            if (mainName is not ("Password" or "CertificatePassword") && ContainsOption(value ?? ""))
+            {
+                throw new FormatException($"Option number {at + 1} contains another one. Add the missing semicolon.");
+            }
+
             _values[mainName] = value is "" ? null : value;
         }
     }
@@ -72,6 +77,10 @@ internal sealed class ConnectionOptions
         where T : struct, Enum => Enum.Parse<T>(Choice(name, Enum.GetNames<T>()));
 
     public bool Flag(string name) => Choice(name, "False", "True", "No", "Yes") is "True" or "Yes";
+
+    /// <summary>After a missing semicolon, a user or a database has the password, which would reach etcd.</summary>
+    private static bool ContainsOption(string value) => value.Split('=')[..^1].Select(Names.Normalize).Any(before =>
+        MainNames.Keys.Any(name => before.TrimEnd().EndsWith(name, StringComparison.Ordinal)));
 
     /// <summary>The parser of ADO.NET. It keeps the order of the options, because the last synonym wins.</summary>
     private sealed class Splitter : DbConnectionStringBuilder

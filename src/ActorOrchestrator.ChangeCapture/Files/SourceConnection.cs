@@ -16,7 +16,16 @@ internal sealed class SourceConnection
     {
         ImmutableArray<(string Host, int Port)> hosts = HostsOf(options);
         Database = options["Database"];
-        Secrets = ((string[])["Password", "CertificatePassword"]).Where(name => options[name] is not null)
+        if (Database?.Contains('=', StringComparison.Ordinal) is true)
+        {
+            // The database becomes part of the stored feed.
+            throw new FormatException("Database contains an equals sign. Add the missing semicolon.");
+        }
+
+        // The server quotes the user when it refuses a login, and a mistyped one can contain the password.
+        bool isUserOdd = options["User"]?.AsSpan().ContainsAny("=: ,") is true;
+        string[] secret = isUserOdd ? ["Password", "CertificatePassword", "User"] : ["Password", "CertificatePassword"];
+        Secrets = secret.Where(name => options[name] is not null)
             .ToImmutableDictionary(name => $"${{connection:{name}}}", name => options[name]!, StringComparer.Ordinal);
         Spec = new MySqlSpec
         {

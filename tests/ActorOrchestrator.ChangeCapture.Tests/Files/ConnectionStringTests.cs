@@ -69,7 +69,11 @@ public sealed class ConnectionStringTests
     [InlineData("Server=/run/mysqld.sock", "TCP")]
     [InlineData("Protocol=Pipe", "TCP")]
     [InlineData("Server=db,3306", "Port=3306")]
-    [InlineData("Server=db Password=sesame", "must be a host")]
+    [InlineData("Server=db Password=sesame", "missing semicolon")]
+    [InlineData("Server=ao:sesame@db", "must be a host")]
+    [InlineData("User=ao Password=sesame", "number 2 contains another")]
+    [InlineData("Uid=aoPwd=sesame", "missing semicolon")]
+    [InlineData("Database=shop Pasword=sesame", "missing semicolon")]
     [InlineData("Port=70000", "Port must")]
     [InlineData("User=", "User is missing")]
     [InlineData("SslMod=VerifyFull", "Did you mean SslMode?")]
@@ -77,7 +81,7 @@ public sealed class ConnectionStringTests
     [InlineData("SslCert=a.pem", "together")]
     [InlineData("TlsVersion=Tls13", "not supported")]
     [InlineData("CertificateStoreLocation=CurrentUser", "not supported")]
-    [InlineData("CertificateFile=a.pfx Password=sesame", "CertificateFile cannot be read")]
+    [InlineData("CertificateFile=a.pfx Pasword=sesame", "CertificateFile cannot be read")]
     [InlineData("Password=open;sesame=1", "number 3 is unknown")]
     [InlineData("Password=open;sesame", "in quotes")]
     public void An_error_says_what_to_do_and_quotes_nothing(string options, string message)
@@ -86,6 +90,15 @@ public sealed class ConnectionStringTests
 
         Assert.Contains(message, failure.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("sesame", $"{failure}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_user_that_may_contain_the_password_is_a_secret()
+    {
+        var odd = new Redactor(SourceConnection.Parse("User=ao Pasword=sesame").Secrets);
+
+        Assert.DoesNotContain("sesame", odd.Redact("Access denied for 'ao Pasword=sesame'"), StringComparison.Ordinal);
+        Assert.Empty(SourceConnection.Parse("User=ao").Secrets);
     }
 
     [Theory]
