@@ -153,6 +153,21 @@ internal static class Errors
             "Its prefix covers an API token, or the sources, tasks and commands of migration below /dm/.",
             "Nothing, if the consumer does not need them: all other keys are sent. A narrower prefix avoids the note."),
         new(
+            "AO-CAP-8130",
+            "A member of a row's type is not filled.",
+            "Its table has no column of its name, or the member has no setter. It keeps its default.",
+            "Name its column with [Column], or exclude it with [NotMapped]. A flat record avoids both."),
+        new(
+            "AO-CAP-8131",
+            "The application lacks the existing values of a column.",
+            "With `snapshot: none`, a version newly reads the column, or the column has taken the name of another.",
+            "Run `ao feed snapshot NAME TABLE`."),
+        new(
+            "AO-CAP-8132",
+            "A feed waits at the rename of one of its tables.",
+            "The code declares only the old name, so the application would miss the table's further changes.",
+            "Deploy a version that declares the new name, and calls RemoveTable for the old one."),
+        new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
             "A retry would get the same response.",
@@ -166,7 +181,7 @@ internal static class Errors
             "AO-CAP-8203",
             "The sink is not accepting changes.",
             "It is down, slow or full, or rejects the login. In an application, a handler throws or hangs, a "
-                + "row cannot be mapped, a stream does not acknowledge, or a job's inbox is full.",
+                + "row cannot be mapped, a stream does not acknowledge, or an actor's inbox is full.",
             "Fix what the message names. The feed retries, and loses nothing while the source keeps its binlog."),
         new(
             "AO-CAP-8204",

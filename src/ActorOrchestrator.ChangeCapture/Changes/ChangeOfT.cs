@@ -1,6 +1,7 @@
 using System.Runtime.Serialization;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Mapping;
 
 namespace ActorOrchestrator.ChangeCapture;
@@ -10,7 +11,7 @@ namespace ActorOrchestrator.ChangeCapture;
 /// <param name="Kind">What happened.</param>
 /// <param name="Before">The row before an update or delete; otherwise null.</param>
 /// <param name="After">The row after an insert or update, or that of a snapshot; otherwise null.</param>
-[GenericMessage]
+[GenericMessage(typeof(ChangeCodec<>), KeepsOrder = true)]
 public sealed record Change<T>(
     ChangeKind Kind,
     [property: JsonConverter(typeof(EntityJson))] T? Before = null,
@@ -31,6 +32,10 @@ public sealed record Change<T>(
 
     /// <inheritdoc cref="Change.Number"/>
     public long Number { get; init; }
+
+    /// <summary>What a feed has mapped it from, on its way into an inbox. Application code never gets such a one.
+    /// </summary>
+    internal Change? Source { get; init; }
 
     /// <summary>Creates the change that a sink would get, for a test without a database.</summary>
     /// <param name="table">Such as <c>shop.orders</c>. The default is <see cref="Table"/>, or else the type's

@@ -41,6 +41,21 @@ public sealed class ChangeTable(
     /// <summary>The columns that a migration in the backlog has made NOT NULL, if that is known.</summary>
     internal ImmutableArray<int> LaterRequired { get; init; } = [];
 
+    /// <summary>The names that its columns have had before, or get later. No column has such a name itself.</summary>
+    internal ImmutableArray<ColumnAlias> Aliases { get; init; } = [];
+
+    /// <summary>The normalized names whose columns are gone. A member of such a name gets no default.</summary>
+    internal ImmutableArray<string> LostNames { get; init; } = [];
+
+    /// <summary>The normalized names that the actors of other running versions read.</summary>
+    internal ImmutableArray<string> NamesOfOtherVersions { get; init; } = [];
+
+    /// <summary>Without <see cref="Definitions"/>, the columns that have MariaDB's type UUID.</summary>
+    internal ImmutableArray<int> UuidColumns { get; init; } = [];
+
+    /// <summary>The columns that allow NULL. Only known of a table that was read from the server.</summary>
+    internal ImmutableArray<int> NullableColumns { get; init; } = [];
+
     /// <summary>Each name in quotes, with a colon.</summary>
     internal byte[][] JsonNames => field ??= [.. columns.Select(column => ValueJson.PropertyName(column.Name))];
 
@@ -63,6 +78,17 @@ public sealed class ChangeTable(
     /// <summary>Returns <c>schema.name</c>.</summary>
     public override string ToString() => FullName;
 
+    /// <summary>The column that has a name or an alias, regardless of case and underscores; -1 if there is none.
+    /// </summary>
+    internal int Resolve(string name)
+    {
+        int own = columns.Select(column => column.Name).ToList().FindIndex(one => Names.AreAlike(one, name));
+        return own >= 0 ? own : Aliases.FirstOrDefault(alias => Names.AreAlike(alias.Name, name))?.Column ?? -1;
+    }
+
+    internal bool IsUuid(int column) =>
+        Definitions.IsEmpty ? UuidColumns.Contains(column) : Definitions[column].Type.Name is "UUID";
+
     /// <summary>The table with only some columns, among which are those of its key.</summary>
     internal ChangeTable Only(ImmutableArray<int> kept) =>
         new(schema, name, [.. kept.Select(at => columns[at])], [.. key.Select(at => kept.IndexOf(at))])
@@ -71,6 +97,9 @@ public sealed class ChangeTable(
             DeclaredKey = DeclaredKey,
         };
 }
+
+/// <summary>Another name of the column at an index.</summary>
+internal sealed record ColumnAlias(string Name, int Column);
 
 /// <summary>A column of a changed table.</summary>
 /// <param name="Name">As the source spells it.</param>

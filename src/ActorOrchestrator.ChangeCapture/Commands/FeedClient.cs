@@ -87,6 +87,14 @@ public sealed class FeedClient
             name, null, (old, status) => FeedEdits.Snapshot(old, status.RequestDone, rules), cancellationToken);
     }
 
+    /// <summary>Takes a table out of a feed that is declared in code, so that a version without that table can run it,
+    /// as after a rollback. The table's changes are not sent until a version declares it again.</summary>
+    /// <param name="name">The feed.</param>
+    /// <param name="table">As the feed's status names it, such as <c>shop.orders</c>.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    public Task ExcludeAsync(string name, string table, CancellationToken cancellationToken = default) =>
+        ChangeAsync(name, null, (old, _) => FeedEdits.Exclude(old, table), cancellationToken);
+
     /// <summary>Removes a feed with its checkpoint. Messages already sent are kept.</summary>
     public async Task RemoveAsync(string name, CancellationToken cancellationToken = default)
     {

@@ -86,6 +86,30 @@ internal static class FeedEdits
         }
     }
 
+    public static FeedRecord Exclude(FeedRecord old, string table)
+    {
+        string[] declared = FeedLabels.DeclaredTables(old);
+        string[] kept = [.. declared.Where(one => !one.Equals(table, StringComparison.OrdinalIgnoreCase))];
+        if (declared is [])
+        {
+            throw Refused("The feed is not declared in code. Change the tables in its file, and apply that.");
+        }
+
+        if (kept.Length == declared.Length)
+        {
+            throw Refused($"{table} is not among the tables of the feed: {string.Join(", ", declared)}.");
+        }
+
+        if (kept is [])
+        {
+            throw Refused($"{table} is the only table of the feed. Remove the feed instead.");
+        }
+
+        JsonObject spec = JsonObject.Create(old.Spec)!;
+        spec["tables"] = JsonSerializer.SerializeToNode(kept);
+        return old with { Spec = JsonSerializer.SerializeToElement(spec) };
+    }
+
     private static FeedException Refused(string reason) => new("AO-CAP-8302", reason);
 
     private static string? PrefixOf(FeedRecord feed) => feed.TypeOf("source") is "etcd"

@@ -15,7 +15,7 @@ internal sealed class FeedSpec
     /// <summary>The rules of <see cref="Filter"/>, as written.</summary>
     public required ImmutableArray<string> Tables { get; init; }
 
-    public TableFilter Filter => field ??= new TableFilter(Tables);
+    public TableFilter Filter { get => field ??= new TableFilter(Tables); private set; }
 
     public ImmutableArray<ColumnRule> Columns { get; init; } = [];
 
@@ -65,6 +65,14 @@ internal sealed class FeedSpec
 
     /// <summary>Every text about the feed passes it before it is stored, logged or returned.</summary>
     public Redactor Redactor { get; init; } = Redactor.None;
+
+    /// <summary>The same feed with a wider <see cref="Filter"/>, for its source.</summary>
+    public FeedSpec AlsoReading(ImmutableArray<string> tables)
+    {
+        var wider = (FeedSpec)MemberwiseClone();
+        wider.Filter = new TableFilter([.. Tables, .. tables]);
+        return wider;
+    }
 
     /// <summary>Whether the rows of a table are events. A predicate can limit EventRouter to some topics.</summary>
     public bool IsOutboxTable(QualifiedName table)

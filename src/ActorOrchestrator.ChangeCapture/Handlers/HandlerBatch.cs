@@ -49,7 +49,7 @@ internal sealed class HandlerBatch(
         }
         catch (Exception failure) when (_route is not null && !cancel.IsCancellationRequested)
         {
-            throw Explain(failure);
+            throw Explain(failure, changes.ToArray());
         }
     }
 
@@ -77,8 +77,8 @@ internal sealed class HandlerBatch(
                     }
 
                     break;
-                case JobRoute jobs:
-                    Commands.AddRange(jobs.Map(scope, change));
+                case ActorRoute actors:
+                    Commands.AddRange(actors.Map(scope, change));
                     break;
                 case StreamRoute stream:
                     Elements.Add((stream.Queue, stream.Map(change)));
@@ -96,8 +96,7 @@ internal sealed class HandlerBatch(
 
     private Task TruncateAsync(Change change)
     {
-        HandlerRoute[] handlers =
-            [.. HandlersOf(change).Where(route => route.Implements(nameof(IChangeHandler.OnTruncateAsync)))];
+        HandlerRoute[] handlers = [.. HandlersOf(change).Where(route => route.TakesTruncates)];
         if (handlers is [])
         {
             var note = new Finding(
@@ -145,7 +144,7 @@ internal sealed class HandlerBatch(
         : throw new SinkException(
             $"This process has no handler for {change.Table}. Deploy one, or remove the table from the feed.");
 
-    private SinkException Explain(Exception failure)
+    private SinkException Explain(Exception failure, Change[] changes)
     {
         string reason = $"{_route!.Name} failed {Step}. {failure.GetType().Name}: {failure.Message}";
 
@@ -159,11 +158,19 @@ internal sealed class HandlerBatch(
         {
             reason += SourceAdvice.Skip(feed.Feed, _change.Origin);
         }
+        else if (changes.DistinctBy(change => change.Origin.Id, StringComparer.Ordinal).Count() is 1)
+        {
+            IEnumerable<string> tables = changes.Where(change => !change.IsSignal).Select(change => $"{change.Table}")
+                .Distinct(StringComparer.Ordinal).Take(Limits.Notes);
+            reason += tables.Any() ? $" It had changes of {string.Join(", ", tables)}." : "";
+            reason += SourceAdvice.Skip(feed.Feed, changes[0].Origin);
+        }
 
         var requested = failure as SinkException;
         return new SinkException(reason, requested?.IsFinal ?? false, failure)
         {
             RetryAfter = requested?.RetryAfter ?? TimeSpan.Zero,
+            IsOfFlush = _change is null,
         };
     }
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Running;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
@@ -12,10 +13,24 @@ internal sealed class HandlerSink(
         new(table => [.. routes.Where(route => route.Tables.Matches(table))]);
 
     private readonly JobSender _jobs = new(feed);
-    private readonly RowUpgrades _upgrades = new(feed);
     private volatile BatchProgress _progress = new();
     private HashSet<HandlerRoute> _inTransaction = [];
     private bool _isRetry;
+
+    // After a failed flush: how many changes of the batch are delivered, and how many of the next ones have failed.
+    private int _delivered;
+    private int? _suspects;
+
+    public ImmutableArray<Route> Routes => routes;
+
+    /// <summary>Null in a test.</summary>
+    public SchemaWatch? Schema { get; set; }
+
+    /// <summary>Whether a batch has failed that the next review may repair.</summary>
+    public bool NeedsReview { get; private set; }
+
+    /// <summary>Takes a failure that is not thrown, because a part of its batch is tried at once.</summary>
+    public Action<Exception> OnSplit { get; set; } = static _ => { };
 
     public bool WantsTransactionEnds { get; } = AnyImplements(routes, nameof(IChangeHandler.OnTransactionEndAsync));
 
@@ -29,27 +44,17 @@ internal sealed class HandlerSink(
 
     public async ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
     {
-        if (!_upgrades.HasLearned)
-        {
-            _progress.WaitFor(static () => "The feed is searching its backlog for schema migrations.");
-            await _upgrades.LearnAsync(cancel).ConfigureAwait(false);
-        }
-
         try
         {
-            await AttemptAsync(_upgrades.Apply(batch), cancel).ConfigureAwait(false);
+            await DeliverInPartsAsync(Schema?.Upgrades.Apply(batch) ?? batch, cancel).ConfigureAwait(false);
         }
-        catch (SinkException failure)
-            when (failure.InnerException is KeyNotFoundException or InvalidCastException or FormatException)
+        catch (SinkException failure) when (Schema is not null
+            && failure.InnerException is KeyNotFoundException or InvalidCastException or FormatException)
         {
             // The row may be older than the migration that this code was deployed with.
             _progress.WaitFor(() => $"{failure.Message} The feed is searching the binlog for a later migration.");
-            if (!await _upgrades.LearnAsync(cancel).ConfigureAwait(false))
-            {
-                throw;
-            }
-
-            await AttemptAsync(_upgrades.Apply(batch), cancel).ConfigureAwait(false);
+            NeedsReview = await Schema.FindsNewStatementAsync(cancel).ConfigureAwait(false);
+            throw;
         }
     }
 
@@ -64,6 +69,49 @@ internal sealed class HandlerSink(
 
     private static bool AnyImplements(ImmutableArray<Route> routes, string method) =>
         routes.OfType<HandlerRoute>().Any(route => route.Implements(method));
+
+    /// <returns>The length of the first half of their transactions; 0 if there is only one.</returns>
+    private static int FirstHalfOf(ReadOnlySpan<Change> changes)
+    {
+        List<int> starts = [0];
+        for (int at = 1; at < changes.Length; at++)
+        {
+            if (!string.Equals(changes[at].Origin.Id, changes[at - 1].Origin.Id, StringComparison.Ordinal))
+            {
+                starts.Add(at);
+            }
+        }
+
+        return starts[starts.Count / 2];
+    }
+
+    /// <summary>A failed flush does not tell which change it has refused. So the batch is halved until one transaction
+    /// fails, which the status can name. A retry, which has the same batch, continues there.</summary>
+    private async Task DeliverInPartsAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
+    {
+        while (_delivered < batch.Length)
+        {
+            ReadOnlyMemory<Change> part = batch.Slice(_delivered, _suspects ?? (batch.Length - _delivered));
+            try
+            {
+                await AttemptAsync(part, cancel).ConfigureAwait(false);
+                _delivered += part.Length;
+                _suspects = null;
+            }
+            catch (SinkException failure)
+                when (failure is { IsOfFlush: true, RetryAfter.Ticks: 0 } && FirstHalfOf(part.Span) > 0)
+            {
+                if (part.Length == batch.Length)
+                {
+                    OnSplit(failure);
+                }
+
+                _suspects = FirstHalfOf(part.Span);
+            }
+        }
+
+        _delivered = 0;
+    }
 
     private async Task AttemptAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
     {

@@ -1,9 +1,10 @@
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
+using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
 
-/// <summary>A change on its way to one job.</summary>
+/// <summary>A change on its way to one job or entity.</summary>
 /// <param name="Job">The kind and the id, such as <c>customers/7</c>.</param>
 /// <param name="Change">The unmapped change, with the kind that the job gets.</param>
 /// <param name="RowType">The name of the type that it is mapped to.</param>
@@ -13,15 +14,19 @@ internal sealed record JobCommand(
 {
     private const string NoSuchJob = "AO-JOB-0301";
 
-    /// <summary>Returns no command for a row without a job, and a delete and an insert for one that changes its job.
+    /// <summary>Stores a command for the actor with an id, and returns false if its inbox knows the command's id.
     /// </summary>
-    public static IEnumerable<JobCommand> Of<T, TValue>(
-        Change change, IJobs<TValue> jobs, string kind, Func<T, string?> jobId, Func<T, TValue> value)
+    public delegate Task<bool> Store<T>(string actor, Change<T> message, string? id, CancellationToken cancel)
+        where T : class;
+
+    /// <summary>Returns no command for a row without an actor, and a delete and an insert for one that changes its
+    /// actor.</summary>
+    public static IEnumerable<JobCommand> Of<T>(Change change, string kind, Func<T, string?> actorId, Store<T> store)
         where T : class
     {
-        Change<T> typed = change.To<T>();
-        string? from = typed.Before is null ? null : jobId(typed.Before);
-        string? to = typed.After is null ? null : jobId(typed.After);
+        Change<T> typed = change.To<T>() with { Source = change };
+        string? from = typed.Before is null ? null : actorId(typed.Before);
+        string? to = typed.After is null ? null : actorId(typed.After);
         if (typed.Before is null || typed.After is null || string.Equals(from, to, StringComparison.Ordinal))
         {
             return For(to ?? from, typed);
@@ -33,25 +38,32 @@ internal sealed record JobCommand(
             .. For(to, typed with { Kind = ChangeKind.Insert, Before = null }),
         ];
 
-        JobCommand[] For(string? job, Change<T> message) => job is null ? [] :
+        JobCommand[] For(string? actor, Change<T> message) => actor is null ? [] :
         [
-            new($"{kind}/{job}", change with { Kind = message.Kind }, typeof(T).Name,
-                (id, cancel) => EnqueueAsync(job, message, id, cancel)),
+            new($"{kind}/{actor}", change with { Kind = message.Kind }, typeof(T).Name,
+                (id, cancel) => store(actor, message, id, cancel)),
         ];
-
-        async Task<bool> EnqueueAsync(string job, Change<T> message, string? id, CancellationToken cancel)
-        {
-            try
-            {
-                return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);
-            }
-            catch (JobException absent) when (absent.Code is NoSuchJob)
-            {
-                await jobs.TryAddAsync(job, value(message.Row), cancel).ConfigureAwait(false);
-                return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);
-            }
-        }
     }
+
+    /// <param name="jobs">Of the route's kind.</param>
+    /// <param name="value">Of a job that has to be created.</param>
+    public static Store<T> ForJobs<T, TValue>(IJobs<TValue> jobs, Func<T, TValue> value)
+        where T : class => async (job, message, id, cancel) =>
+    {
+        try
+        {
+            return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);
+        }
+        catch (JobException absent) when (absent.Code is NoSuchJob)
+        {
+            await jobs.TryAddAsync(job, value(message.Row), cancel).ConfigureAwait(false);
+            return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);
+        }
+    };
+
+    public static Store<T> ForEntities<T>(EntityCallClient entities)
+        where T : class =>
+        (entity, message, id, cancel) => entities.EnqueueAsync(entities.Pack(entity, message), id, cancel);
 
     /// <summary>The id by which the job's inbox ignores a redelivery.</summary>
     /// <remarks>Two different changes must never share an id, or the second would be lost. Ts and Number alone do not

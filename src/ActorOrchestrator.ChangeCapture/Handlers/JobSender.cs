@@ -86,14 +86,14 @@ internal sealed class JobSender(SinkContext feed)
             }
             catch (JobException full) when (full.Code is InboxFull)
             {
-                progress.WaitFor(() => $"The job {command.Job} cannot take another change yet. {full.Message}");
+                progress.WaitFor(() => $"{command.Job} cannot take another change yet. {full.Message}");
                 await Task.Delay(FullInboxDelay, feed.Time, cancel).ConfigureAwait(false);
             }
             catch (JobException overLimit) when (overLimit.Code is OverLimit)
             {
                 throw new SinkException(
-                    $"A change of {command.Change.Table} cannot be sent to its job. {overLimit.Message} Deploy a "
-                    + $"corrected job id function, or a {command.RowType} without the large columns."
+                    $"A change of {command.Change.Table} cannot be sent to its actor. {overLimit.Message} Deploy a "
+                    + $"corrected id function or limit, or a {command.RowType} without the large columns."
                     + SourceAdvice.Skip(feed.Feed, command.Change.Origin),
                     innerException: overLimit);
             }

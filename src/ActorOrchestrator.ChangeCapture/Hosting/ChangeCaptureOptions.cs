@@ -162,7 +162,7 @@ public sealed class ChangeCaptureOptions
         if (builder.Tables.IsEmpty)
         {
             throw new ArgumentException(
-                $"'{name}' has no tables. Call Handle, Stream or RouteToJobs.", nameof(configure));
+                $"'{name}' has no tables. Call Handle, Stream, RouteToEntities or RouteToJobs.", nameof(configure));
         }
 
         _services.AddKeyedSingleton(name, builder);

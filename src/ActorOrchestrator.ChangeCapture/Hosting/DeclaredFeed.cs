@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 
@@ -14,10 +15,12 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
 
     public FeedDefinition Definition { get; } = Define(name, builder.Tables, settings);
 
-    public TimeSpan RemovalDelay => builder.RemovalDelay;
-
     public IEnumerable<string> Labels =>
-        [FeedLabels.OfDefinition(JsonElement.Parse(Definition.Json)), .. FeedLabels.OfTables(name, builder.Tables)];
+    [
+        FeedLabels.OfDefinition(JsonElement.Parse(Definition.Json)),
+        .. FeedLabels.OfTables(name, builder.Tables),
+        .. builder.Routes.OfType<ActorRoute>().Select(route => ActorVersions.LabelOf(name, route)),
+    ];
 
     /// <summary>The tables whose changes would be lost if this version replaced the stored one.</summary>
     public string[] WouldDrop(FeedRecord stored) =>

@@ -7,8 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Hosting;
 
 /// <summary>Stores a feed that is declared in code.</summary>
 /// <remarks>An old replica that restarts during a deploy stores its old settings. So the feed is stored again whenever
-/// no running capture declares the stored version. A table is dropped only if that lasts, as after a rollback.
-/// </remarks>
+/// no running capture declares the stored version. It never loses a table that way.</remarks>
 internal sealed class DeclaredFeedApplier(DeclaredFeed feed, Func<CaptureScope> find) : BackgroundService
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
@@ -21,28 +20,20 @@ internal sealed class DeclaredFeedApplier(DeclaredFeed feed, Func<CaptureScope> 
         var client = new FeedClient(scope.Etcd, scope.Keys.Cluster, scope.Time);
         var journal = new FeedJournal(scope, Name);
         bool isStarting = true;
-        long declaredAt = scope.Time.GetTimestamp();
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
                 if (isStarting || await IsOrphanedAsync(scope, stoppingToken).ConfigureAwait(false))
                 {
-                    bool mayDrop = !isStarting && scope.Time.GetElapsedTime(declaredAt) >= feed.RemovalDelay;
-                    await client.ApplyAsync(feed.Definition, old => MayReplace(old, mayDrop, journal), stoppingToken)
+                    await client.ApplyAsync(feed.Definition, old => MayReplace(old, journal), stoppingToken)
                         .ConfigureAwait(false);
-                }
-                else
-                {
-                    declaredAt = scope.Time.GetTimestamp();
                 }
 
                 isStarting = false;
             }
             catch (EtcdException failure)
             {
-                // After an outage of etcd, the other replicas need time to register again.
-                declaredAt = scope.Time.GetTimestamp();
                 journal.Warn(new Finding("AO-CAP-8306", failure.Message));
             }
             catch (FeedException refusal) when (!isStarting)
@@ -54,22 +45,15 @@ internal sealed class DeclaredFeedApplier(DeclaredFeed feed, Func<CaptureScope> 
         }
     }
 
-    private bool MayReplace(FeedRecord stored, bool mayDrop, FeedJournal journal)
+    private bool MayReplace(FeedRecord stored, FeedJournal journal)
     {
         string[] dropped = feed.WouldDrop(stored);
-        if (dropped is not [] && mayDrop)
-        {
-            journal.Warn(new Finding(
-                "AO-CAP-8209", $"No process declares {string.Join(", ", dropped)}, so the feed continues without it."));
-            return true;
-        }
-
         if (dropped is not [])
         {
             journal.Warn(new Finding(
                 "AO-CAP-8303",
-                $"This process cannot run the feed, because it has no handler for {string.Join(", ", dropped)}. A "
-                + "table is removed from the feed when no process has declared it for 1 minute."));
+                $"This process cannot run the feed, because it has no handler for {string.Join(", ", dropped)}. "
+                + FeedLabels.RemovalAdvice));
         }
 
         return dropped is [];

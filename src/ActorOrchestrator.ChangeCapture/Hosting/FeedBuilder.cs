@@ -2,6 +2,7 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Mapping;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Keys.Json;
 using Akka;
 using Microsoft.Extensions.DependencyInjection;
@@ -9,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>Routes the tables of a feed to handlers, Akka.Streams sources and jobs.</summary>
+/// <summary>Routes the tables of a feed to handlers, Akka.Streams sources, entities and jobs.</summary>
 /// <remarks>A table is written as <c>shop.orders</c>, or as <c>orders</c> if the connection string has a database.
 /// Wildcards are allowed, and a table may have several routes. An invalid name throws an
 /// <see cref="ArgumentException"/>, and a type that rows cannot be mapped to an
@@ -34,9 +35,7 @@ public sealed class FeedBuilder
 
     internal List<string> RemovedTables { get; } = [];
 
-    /// <summary>How long the feed waits for a process with a table that this one lacks; longer than a restart.
-    /// </summary>
-    internal TimeSpan RemovalDelay { get; set; } = TimeSpan.FromMinutes(1);
+    internal ImmutableArray<Route> Routes => [.. _routes];
 
     /// <summary>Passes the changes of a table to a handler, which is registered as a scoped service unless the
     /// container has it already.</summary>
@@ -46,7 +45,7 @@ public sealed class FeedBuilder
     {
         _services.TryAddScoped<THandler>();
         return Add<T>(new HandlerRoute(
-            RuleOf(table), typeof(THandler),
+            RuleOf(table), typeof(T), typeof(THandler),
             static (handler, change, cancel) => ((THandler)handler).HandleAsync(change.To<T>(), cancel)));
     }
 
@@ -61,7 +60,26 @@ public sealed class FeedBuilder
             NamedServices.Add(_services, _name, _ => new ChangeSource<T>(queue));
         }
 
-        return Add<T>(new StreamRoute(RuleOf(table), queue, static change => change.To<T>()));
+        return Add<T>(new StreamRoute(RuleOf(table), typeof(T), queue, static change => change.To<T>()));
+    }
+
+    /// <summary>Sends each change of a table to an entity as the command <see cref="Change{T}"/>, in binlog order for
+    /// each entity.</summary>
+    /// <param name="kind">The name from <c>AddEntities</c> or <c>AddEntityClient</c>.</param>
+    /// <param name="entityId">Returns the id of a row's entity, or null if the row has none. An update that changes the
+    /// id becomes a delete for the old entity and an insert for the new one.</param>
+    public FeedBuilder RouteToEntities<T>(string table, string kind, Func<T, string?> entityId)
+        where T : class
+    {
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ArgumentNullException.ThrowIfNull(entityId);
+        return Add<T>(new ActorRoute(RuleOf(table), $"The route to the entities \"{kind}\"", typeof(T), CommandsOf));
+
+        IEnumerable<JobCommand> CommandsOf(IServiceProvider services, Change change)
+        {
+            EntityCallClient entities = services.GetRequiredKeyedService<EntityCallClient>(kind);
+            return JobCommand.Of(change, kind, entityId, JobCommand.ForEntities<T>(entities));
+        }
     }
 
     /// <summary>Sends each change of a table to a job as the durable command <see cref="Change{T}"/>, in binlog order
@@ -89,13 +107,18 @@ public sealed class FeedBuilder
                 orchestrator.AddMessage<Change<T>>();
             }
         });
-        return Add<T>(new JobRoute(RuleOf(table), kind, (services, change) =>
-            JobCommand.Of(change, services.GetRequiredKeyedService<IJobs<TValue>>(kind), kind, jobId, value)));
+        return Add<T>(new ActorRoute(RuleOf(table), $"The route to the jobs \"{kind}\"", typeof(T), CommandsOf));
+
+        IEnumerable<JobCommand> CommandsOf(IServiceProvider services, Change change)
+        {
+            IJobs<TValue> jobs = services.GetRequiredKeyedService<IJobs<TValue>>(kind);
+            return JobCommand.Of(change, kind, jobId, JobCommand.ForJobs(jobs, value));
+        }
     }
 
     /// <summary>Confirms that a table which an earlier version has declared is no longer needed. Without this call, a
-    /// feed of <c>AddMySqlFeed</c> first waits 1 minute for a process that handles the table, so that an old replica
-    /// does not drop changes while a new one restarts.</summary>
+    /// feed of <c>AddMySqlFeed</c> waits for a process that handles the table, so that none of its changes is lost.
+    /// </summary>
     public FeedBuilder RemoveTable(string table)
     {
         RemovedTables.Add($"{RuleOf(table)}");
@@ -114,7 +137,7 @@ public sealed class FeedBuilder
 
     internal HandlerSink CreateSink(IServiceProvider services, SinkContext feed) => feed.Spec.SendsDdl
         ? throw new SinkException("Handlers do not receive DDL statements. Remove ddl: true.", isFinal: true)
-        : new HandlerSink([.. _routes], _timeout, services, feed);
+        : new HandlerSink(Routes, _timeout, services, feed);
 
     private FeedBuilder Add<T>(Route route)
         where T : class

@@ -41,6 +41,9 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>The filter whose tables have been snapshotted, or wait for it in the checkpoint.</summary>
     public ImmutableArray<string> Tables { get; init; } = [];
 
+    /// <summary>Null unless its sink has typed routes.</summary>
+    public ColumnHistory? Columns { get; init; }
+
     /// <summary>A digest of the rules by which rows have been sent; null for none.</summary>
     public string? Rules { get; init; }
 

@@ -30,7 +30,28 @@ internal sealed class MappingPlan
         ];
     }
 
-    private int[] UsedColumns { get; }
+    public int[] UsedColumns { get; }
+
+    /// <summary>Each member that is not excluded, with those of owned types in place of their owner.</summary>
+    public IEnumerable<MemberBinding> Bindings => _type.Members.Index().Where(one => !one.Item.IsIgnored)
+        .SelectMany(one => _owned[one.Index]?.Bindings
+            ?? [new MemberBinding(_type, one.Item, _prefix + one.Item.Column, _columns[one.Index])]);
+
+    /// <summary>A plan that may lack required columns, and so cannot map.</summary>
+    /// <returns>Null if a member matches several columns; the ambiguity then says which.</returns>
+    public static MappingPlan? Inspect(Type type, ChangeTable table, out string? ambiguity)
+    {
+        try
+        {
+            ambiguity = null;
+            return new(MappedType.Of(type), table, "", [.. Enumerable.Range(0, table.Columns.Length)]);
+        }
+        catch (InvalidOperationException failure)
+        {
+            ambiguity = failure.Message;
+            return null;
+        }
+    }
 
     /// <summary>Throws what <see cref="ChangeRow.To{T}"/> documents for a type that does not fit a table.</summary>
     public static MappingPlan Of(MappedType type, ChangeTable table)
@@ -100,12 +121,25 @@ internal sealed class MappingPlan
 
         return candidates.FindAll(column => Names.AreAlike(NameOf(column), name)) switch
         {
-            [] => NoColumn,
+            [] => FindFormerColumn(member, name),
             [var only] => only,
             var several => throw new InvalidOperationException(
                 $"{Names.Of(_type.Type)}.{member.Name} matches several columns of {_table}: "
                 + $"{string.Join(", ", several.Select(NameOf))}. Choose one with [Column]."),
         };
+    }
+
+    private int FindFormerColumn(MappedMember member, string name)
+    {
+        if (_table.Aliases.FirstOrDefault(alias => Names.AreAlike(alias.Name, name)) is not { } alias)
+        {
+            return NoColumn;
+        }
+
+        // As after a rename of customer to customer_id, with the members CustomerId and Customer.
+        bool isForeignKey = member.MayBeNavigation
+            && _type.Members.Any(other => Names.AreAlike(_prefix + other.Column, NameOf(alias.Column)));
+        return isForeignKey ? NoColumn : alias.Column;
     }
 
     /// <summary>EF Core stores a type without a key in columns of its owner, such as <c>Address_City</c>.</summary>
@@ -114,8 +148,8 @@ internal sealed class MappingPlan
         // The prefix grows with each level, so this test also ends the recursion of a type that contains itself.
         string prefix = $"{_prefix}{member.Column}_";
         bool mayBeOwned = member is { IsIgnored: false, Reader.IsJson: true } && MemberAccess.KeyOf(member.Type) is []
-            && unused.Exists(column =>
-                Names.Normalize(NameOf(column)).StartsWith(Names.Normalize(prefix), StringComparison.Ordinal));
+            && unused.Select(NameOf).Concat(_table.Aliases.Select(alias => alias.Name))
+                .Any(name => Names.Normalize(name).StartsWith(Names.Normalize(prefix), StringComparison.Ordinal));
         if (!mayBeOwned || MappedType.Find(member.Type) is not { } type)
         {
             return null;
@@ -136,6 +170,13 @@ internal sealed class MappingPlan
             }
 
             string name = _prefix + member.Column;
+            if (_table.LostNames.Contains(Names.Normalize(name), StringComparer.Ordinal))
+            {
+                throw new KeyNotFoundException(
+                    $"{_table} no longer has the column {name} of {Names.Of(_type.Type)}.{member.Name}. Deploy a "
+                    + "version without that member, or give it a [DefaultValue].");
+            }
+
             string? meant = Array.Find(unused, column => Names.IsTypo(name, column));
             if (meant is not null || !member.IsOptional)
             {
@@ -147,4 +188,16 @@ internal sealed class MappingPlan
             }
         }
     }
+}
+
+/// <summary>Where a member gets its value.</summary>
+/// <param name="Type">The row's type, or an owned one.</param>
+/// <param name="Member">Of that type.</param>
+/// <param name="Name">The column that it asks for.</param>
+/// <param name="Column">The index of the column that it gets; -1 for none.</param>
+internal sealed record MemberBinding(MappedType Type, MappedMember Member, string Name, int Column)
+{
+    public bool IsFilled => Column >= 0;
+
+    public override string ToString() => $"{Names.Of(Type.Type)}.{Member.Name}";
 }

@@ -11,6 +11,8 @@ internal static class RowMapper<T>
     /// <exception cref="InvalidOperationException">No row can be mapped to the type.</exception>
     public static void RequireMappable() => MappedType.Of(typeof(T));
 
-    public static T Map(ChangeRow row) =>
-        (T)Plans.GetValue(row.Table, static table => MappingPlan.Of(MappedType.Of(typeof(T)), table)).Map(row);
+    public static T Map(ChangeRow row) => (T)PlanOf(row.Table).Map(row);
+
+    public static MappingPlan PlanOf(ChangeTable table) =>
+        Plans.GetValue(table, static table => MappingPlan.Of(MappedType.Of(typeof(T)), table));
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorOrchestrator.ChangeCapture.Mapping;
 
 /// <summary>How the application stores values where the column type does not say it. The members are the options of
@@ -7,6 +9,7 @@ internal readonly record struct ValueConventions(
 {
     /// <summary>Whether BINARY(16) has another byte order than MariaDB's UUID. The binlog has one type for both, so
     /// only the table's definition tells them apart.</summary>
+    [JsonIgnore]
     public bool ReordersGuids => GuidFormat is GuidFormat.TimeSwapBinary16 or GuidFormat.LittleEndianBinary16;
 }
 

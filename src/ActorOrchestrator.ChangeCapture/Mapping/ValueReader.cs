@@ -74,8 +74,7 @@ internal sealed class ValueReader
             return Guid.Parse(bytes);
         }
 
-        bool isUuidColumn = !table.Definitions.IsEmpty && table.Definitions[column].Type.Name is "UUID";
-        return BinaryGuid.Read(bytes, isUuidColumn ? GuidFormat.Binary16 : table.Conventions.GuidFormat);
+        return BinaryGuid.Read(bytes, table.IsUuid(column) ? GuidFormat.Binary16 : table.Conventions.GuidFormat);
     }
 
     private static DateTime ToDateTime(object value, DateTimeKind kind = default) => value switch

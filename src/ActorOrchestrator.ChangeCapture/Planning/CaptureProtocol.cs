@@ -23,4 +23,7 @@ internal sealed record FeedOrder(string Name, long Epoch, long Revision, Stored<
 {
     /// <summary>If set, the capture hands the feed over instead of running it.</summary>
     public Handover? Handover { get; init; }
+
+    /// <summary>See <see cref="Handlers.ActorVersions"/>. Other labels also mean another processor.</summary>
+    public ImmutableArray<string> ActorLabels { get; init; } = [];
 }

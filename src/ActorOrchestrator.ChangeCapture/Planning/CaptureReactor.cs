@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
 using static ActorOrchestrator.ChangeCapture.Planning.CaptureProtocol;
 
@@ -9,6 +10,8 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord offer, Action<Obey> tell) : IReactor
 {
     public const string Name = "cdc-capture";
+
+    private readonly RecentLabels _labels = new();
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
@@ -27,6 +30,9 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
 
         KeyState? offered = snapshot.Find(keys.Captures.At(member).Key) is { } key
             && key.LeaseId == context.Fence?.LeaseId ? key : null;
+        TimeSpan? labelExpiry = _labels.Update(
+            snapshot.Entries(keys.Captures).SelectMany(capture => capture.Value.Value.Value?.Labels ?? []),
+            context.Elapsed);
         var orders = new Obey(
             keys.Restore.IsHeld(snapshot) ? [] : [.. OrdersOf(snapshot, offered?.CreateRevision)], mayAct);
         return new TickResult.Continue(offered is not null ? [] :
@@ -34,6 +40,7 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
             own.Mutate(keys.Captures, member, _ => Patch.Set(new Stored<CaptureRecord>(offer), LeaseBinding.Session)),
         ])
         {
+            RequeueAfter = labelExpiry,
             Effects = [new Effect(() => tell(orders))],
         };
     }
@@ -49,6 +56,7 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
                 yield return new FeedOrder(name, found.State.ModRevision, feed.State.ModRevision, feed.Value)
                 {
                     Handover = own.HandoverOf(name, found.State.ModRevision),
+                    ActorLabels = [.. _labels.All.Where(label => ActorVersions.IsOf(name, label))],
                 };
             }
         }

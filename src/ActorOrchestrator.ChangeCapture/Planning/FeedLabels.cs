@@ -10,6 +10,9 @@ internal static class FeedLabels
     /// <summary>The sink type of all feeds that are declared in code.</summary>
     public const string SinkType = "application";
 
+    public const string RemovalAdvice =
+        "To continue without a table, call RemoveTable in the code, or run `ao feed exclude FEED TABLE`.";
+
     /// <summary>The tables of a feed that was declared in code; none for any other feed.</summary>
     public static string[] DeclaredTables(FeedRecord? feed)
     {
@@ -36,7 +39,7 @@ internal static class FeedLabels
 
     /// <summary>Why a feed has no capture.</summary>
     public static string DescribeWait(FeedRecord feed) => DeclaredTables(feed) is [_, ..] tables
-        ? $"Waiting for a process that declares this feed with all of its tables: {string.Join(", ", tables)}. After "
-            + "1 minute, a process that declares fewer tables continues without the others."
+        ? $"Waiting for a process that declares this feed with all of its tables: {string.Join(", ", tables)}. "
+            + RemovalAdvice
         : $"Waiting for a capture with the sink {feed.TypeOf("sink")}.";
 }

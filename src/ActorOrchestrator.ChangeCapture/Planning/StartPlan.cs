@@ -90,7 +90,7 @@ internal static class StartPlan
             : status with { Checkpoint = Restart(status.Checkpoint, new FeedRequest { From = spec.Start }) };
     }
 
-    /// <summary>A rollback of an application can remove a table without anyone having asked for that.</summary>
+    /// <summary>Whoever declares such a table again may not know that it was removed.</summary>
     private static StatusRecord WithRemovals(StatusRecord status, FeedRecord feed, FeedSpec spec)
     {
         string[] removed = [.. status.Tables.Except(spec.Tables, StringComparer.OrdinalIgnoreCase).Take(Limits.Notes)];

@@ -36,6 +36,8 @@ internal sealed class Delivery(
     /// <summary>The weight of a batch, which a chunk of a snapshot should not pass.</summary>
     public int Room => (int)writer.Pace.Amount;
 
+    private bool NeedsReview => writer.Handlers?.Schema?.NewStatement is not null;
+
     /// <summary>Lets a sink that commits do so between two writes. Any thread may ask; it may never complete.</summary>
     public Task CommitAsync()
     {
@@ -43,13 +45,14 @@ internal sealed class Delivery(
         return writer.Commits && _commit.TrySetResult(done) ? done.Task : Task.CompletedTask;
     }
 
-    /// <summary>Runs until it is stopped or fails. A write that is under way is finished first.</summary>
+    /// <summary>Runs until it is stopped, fails, or needs a new review of its schema. A write that is under way is
+    /// finished first.</summary>
     /// <param name="source">Read from the board's checkpoint.</param>
     /// <param name="stop">Ends it.</param>
     /// <param name="abort">Also cancels the write.</param>
     public async Task RunAsync(IChangeSource source, CancellationToken stop, CancellationToken abort)
     {
-        while (!stop.IsCancellationRequested)
+        while (!stop.IsCancellationRequested && !NeedsReview)
         {
             (_gathered, _marks, _sent) = (new Gathering(), TransactionMarks.For(spec), board.Status.Sent);
             _next = null;
@@ -100,8 +103,14 @@ internal sealed class Delivery(
                     continue;
                 }
 
+                if (write is null && NeedsReview)
+                {
+                    return;
+                }
+
                 PrepareNext();
-                read ??= _next is not null || _gathered.Weight >= Room ? null : pieces.MoveNextAsync().AsTask();
+                bool mayRead = _next is null && _gathered.Weight < Room && !NeedsReview;
+                read ??= mayRead ? pieces.MoveNextAsync().AsTask() : null;
                 if (read is not { IsCompleted: true })
                 {
                     await Task.WhenAny(read ?? stopped, (Task?)write ?? _commit.Task, stopped).ConfigureAwait(false);
@@ -115,7 +124,11 @@ internal sealed class Delivery(
                 {
                     await read.ConfigureAwait(false);
                     read = null;
-                    await AddAsync(pieces.Current, ending.Token).ConfigureAwait(false);
+                    SchemaWatch? schema = writer.Handlers?.Schema;
+                    if ((schema is null ? pieces.Current : schema.Admit(pieces.Current)) is { } piece)
+                    {
+                        await AddAsync(piece, ending.Token).ConfigureAwait(false);
+                    }
                 }
             }
         }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.ChangeCapture.Planning;
@@ -18,6 +19,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
     private readonly Lock _gate = new();
     private Task<bool> _storing = Task.FromResult(true);
     private Delivery? _delivery;
+    private long? _reviewedFor;
     private readonly StatusPace _pace = new();
     private volatile Cursor _stored = new();
 
@@ -157,7 +159,6 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl)
         {
             Identity = (feed.Id, board.Status.RequestDone),
-            ReadPendingAlters = cancel => sourceContext.Open().AltersAsync(board.Status.Checkpoint, cancel),
             Ids = board.Status.SinkIds,
             Remember = ids => board.Change(status => status with { SinkIds = ids }),
             Note = note => Note(board, note),
@@ -170,10 +171,43 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
                 await CompareAsync(board, sourceContext.Open(), sink, stop).ConfigureAwait(false);
             }
 
+            if (sink is HandlerSink handlers)
+            {
+                source = await ReviewAsync(board, sourceContext, context, handlers, stop).ConfigureAwait(false);
+            }
+
             var writer = new SinkWriter(scope, context, sink, board, StartPlan.FileOf(feed, board.Status));
             _delivery = new Delivery(scope, spec, writer, board, topics, () => _stored);
             await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
+            _reviewedFor = writer.Handlers?.Schema?.NewStatement;
         }
+    }
+
+    /// <returns>The source to read.</returns>
+    private async Task<IChangeSource> ReviewAsync(
+        StatusBoard board, SourceContext source, SinkContext context, HandlerSink handlers, CancellationToken stop)
+    {
+        SchemaBacklog schema = await ReadSchemaAsync(stop).ConfigureAwait(false);
+        var review = new SchemaReview(source.Spec, handlers.Routes, board.Status.Columns, schema, order.ActorLabels);
+        if (_reviewedFor is { } statement)
+        {
+            review.Accept(statement);
+        }
+
+        board.Change(review.ApplyTo);
+        foreach (Finding warning in review.Warnings)
+        {
+            Note(board, warning);
+        }
+
+        // Inboxes must not take the rows of a new snapshot for repetitions of the last one.
+        long snapshots = board.Status.Columns!.Snapshots;
+        context.Identity = context.Identity with { Request = context.Identity.Request + (snapshots << 32) };
+        handlers.Schema = new SchemaWatch(review, ReadSchemaAsync);
+        return (source with { Spec = review.SpecOfSource }).Open();
+
+        Task<SchemaBacklog> ReadSchemaAsync(CancellationToken cancel) =>
+            source.Open().ReadSchemaAsync(board.Status.Checkpoint, cancel);
     }
 
     /// <summary>It follows the first checkpoint, so that no change is missed while the feed is held back.</summary>

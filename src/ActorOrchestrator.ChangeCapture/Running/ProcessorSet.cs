@@ -94,7 +94,8 @@ internal sealed class ProcessorSet(CaptureScope scope)
 
         public bool Serves(FeedOrder order) =>
             (order.Epoch, order.Revision, order.Handover is null)
-            == (_order.Epoch, _order.Revision, _order.Handover is null);
+            == (_order.Epoch, _order.Revision, _order.Handover is null)
+            && order.ActorLabels.SequenceEqual(_order.ActorLabels, StringComparer.Ordinal);
 
         public void Stop()
         {

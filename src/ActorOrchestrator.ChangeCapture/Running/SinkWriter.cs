@@ -31,6 +31,7 @@ internal sealed class SinkWriter
         FixedCost? fixedCost = sink is IBuiltInSink { HasPartitions: true } ? new() : null;
         Pace = new Pace(least, least, Limits.BatchChanges, Limits.LastWrite, fixedCost);
         board.SinkWaitsFor = () => Handlers?.WaitsFor;
+        Handlers?.OnSplit = LogHandlerFailure;
         feed.Answered = changes =>
         {
             Interlocked.Add(ref _answered, changes);
@@ -80,6 +81,10 @@ internal sealed class SinkWriter
                 await _sink.WriteAsync(batch.Changes, cut).ConfigureAwait(false);
                 Written(batch, _scope.Time.GetElapsedTime(began), isFirst);
                 return true;
+            }
+            catch (SinkException) when (Handlers is { NeedsReview: true })
+            {
+                return false;
             }
             catch (Exception failure) when (!cut.IsCancellationRequested)
             {
@@ -170,13 +175,15 @@ internal sealed class SinkWriter
         _board.Written(progress);
     }
 
+    // The status has no room for the stack trace of the application's code.
+    private void LogHandlerFailure(Exception failure) => _scope.Log.HandlerFailed(
+        _feed.Feed, _board.Redactor.IsRevealedBy(failure) ? _board.Redactor.Redact(failure) : failure);
+
     private Task PauseAfterAsync(Exception failure, CancellationToken ending)
     {
         if (Handlers is not null)
         {
-            // The status has no room for the stack trace of the application's code.
-            Exception shown = _board.Redactor.IsRevealedBy(failure) ? _board.Redactor.Redact(failure) : failure;
-            _scope.Log.HandlerFailed(_feed.Feed, shown);
+            LogHandlerFailure(failure);
         }
 
         FeedException why = Explain(failure) is { IsFinal: false } passing ? passing : throw Explain(failure);

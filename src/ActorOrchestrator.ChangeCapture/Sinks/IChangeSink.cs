@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ActorOrchestrator.ChangeCapture.Definitions;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Messages;
@@ -88,6 +87,9 @@ public sealed class SinkException(string reason, bool isFinal = false, Exception
 
     internal bool IsTooLarge { get; init; }
 
+    /// <summary>Whether a handler has failed at the end of its batch, so that any change may be the cause.</summary>
+    internal bool IsOfFlush { get; init; }
+
     internal Finding Finding =>
         new(IsTooLarge ? "AO-CAP-8202" : isFinal ? "AO-CAP-8201" : "AO-CAP-8203", Message) { IsPassing = !isFinal };
 }
@@ -142,8 +144,9 @@ public sealed class SinkContext
 
     internal TimeSpan SessionTtl { get; }
 
-    /// <summary>The feed's id, which another feed of its name does not have, and its last request.</summary>
-    internal (string Feed, long Request) Identity { get; init; } = ("", 0);
+    /// <summary>The feed's id, which another feed of its name does not have, and a number that differs for each
+    /// snapshot that was asked for.</summary>
+    internal (string Feed, long Request) Identity { get; set; } = ("", 0);
 
     /// <summary>Takes the sign that a part of the batch is durable, with the number of its changes if it is known.
     /// </summary>
@@ -156,10 +159,6 @@ public sealed class SinkContext
 
     /// <summary>Takes what does not stop the feed, but should be known.</summary>
     internal Action<Finding> Note { get; init; } = static _ => { };
-
-    /// <summary>Reads the ALTER TABLE statements between the checkpoint and the end of the binlog.</summary>
-    internal Func<CancellationToken, Task<LoggedDdl[]>> ReadPendingAlters { get; init; } =
-        static _ => Task.FromResult<LoggedDdl[]>([]);
 
     private Func<bool> Gate { get; }
 

@@ -27,8 +27,9 @@ internal interface IChangeSource
     Task<Cursor> PrepareAsync(Cursor former, Cursor next, bool hasNewPosition, CancellationToken stop) =>
         Task.FromResult(next);
 
-    /// <summary>The ALTER TABLE statements after a cursor, in the databases of the feed.</summary>
-    Task<LoggedDdl[]> AltersAsync(Cursor cursor, CancellationToken stop) => Task.FromResult<LoggedDdl[]>([]);
+    /// <summary>It reads the whole log after the cursor.</summary>
+    Task<SchemaBacklog> ReadSchemaAsync(Cursor cursor, CancellationToken stop) =>
+        Task.FromResult(new SchemaBacklog([], []));
 
     /// <summary>Gives a cursor without a position that of the present end of the log.</summary>
     Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop);
@@ -37,6 +38,11 @@ internal interface IChangeSource
     /// is idle, an empty piece comes about each second.</summary>
     IAsyncEnumerable<Piece> ReadAsync(Cursor cursor, CancellationToken stop);
 }
+
+/// <summary>What is ahead of a cursor.</summary>
+/// <param name="Statements">Those that change definitions in the databases of the feed.</param>
+/// <param name="Tables">Those of the feed, as they are after these statements. They have no keys.</param>
+internal sealed record SchemaBacklog(LoggedDdl[] Statements, ChangeTable[] Tables);
 
 /// <summary>A start that the source has accepted.</summary>
 /// <param name="Position">For <see cref="Cursor.Position"/>.</param>
@@ -68,6 +74,9 @@ internal sealed record Piece(IReadOnlyList<Change> Changes, Cursor? After, DateT
     /// <summary>The schema changes of the feed's tables, for the log; without their text, which masks do not cover.
     /// </summary>
     public ImmutableArray<string> Ddls { get; init; } = [];
+
+    /// <summary>Those that change definitions, of any table.</summary>
+    public ImmutableArray<LoggedDdl> Statements { get; init; } = [];
 }
 
 /// <summary>The server that a feed reads.</summary>

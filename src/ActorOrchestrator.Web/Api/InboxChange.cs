@@ -31,7 +31,8 @@ internal sealed record InboxChange(
     public long Count => Key is null ? Inboxes.Sum(inbox => inbox.DeadLetters) : 1;
 
     /// <summary>Whether it can lose a message, or apply one twice.</summary>
-    public bool NeedsConfirmation => (Order is InboxOrder.Discard && Count > 0) || Entry is { IsSaved: true };
+    public bool NeedsConfirmation =>
+        (Order is InboxOrder.Discard && Count > 0) || Entry is { IsSaved: true } or { KeepsOrder: true };
 
     /// <summary>What it would do.</summary>
     public string Effect => Order switch
@@ -39,6 +40,7 @@ internal sealed record InboxChange(
         InboxOrder.RetryNow => $"The messages of {Subject} that wait for a retry will be delivered now.",
         InboxOrder.Discard => Describe(Count, "will be deleted permanently"),
         _ when Entry is { IsSaved: true } => Describe(1, "will be applied again, although its handler has saved"),
+        _ when Entry is { KeepsOrder: true } => Describe(1, "will be applied after any later changes of its row"),
         _ => Describe(Count, "will be delivered again, after the commands that are waiting"),
     };
 

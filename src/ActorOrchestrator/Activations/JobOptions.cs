@@ -78,7 +78,8 @@ public class JobOptions
 
     /// <summary>How often the delivery of a durable command or a reminder may fail before it becomes a dead letter.
     /// A <see cref="PermanentFailureException"/> ends the retries at once.</summary>
-    /// <value>The default is the number of deliveries that take three days. At least 1.</value>
+    /// <value>The default is the number of deliveries that take three days, and no limit for the changes of a feed. At
+    /// least 1.</value>
     public int MaxDeliveries
     {
         get => _maxDeliveries ?? Backoff.AttemptsToOutlast(DefaultRetryPeriod, RedeliveryDelay, MaxRedeliveryDelay);
@@ -113,6 +114,8 @@ public class JobOptions
     /// The saves of jobs may fill twice as much. The value of the sending process counts.</summary>
     /// <value>The default is 10,000. At least 1.</value>
     public int InboxLimit { get; set; } = 10_000;
+
+    internal bool HasOwnMaxDeliveries => _maxDeliveries is not null;
 
     /// <summary>Explicit settings were chosen for a backoff of up to a minute, and keep their duration.</summary>
     internal TimeSpan MaxRedeliveryDelay

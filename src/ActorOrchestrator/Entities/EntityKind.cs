@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Keys.Json;
+using ActorOrchestrator.Messaging;
 
 namespace ActorOrchestrator.Entities;
 
@@ -12,6 +13,20 @@ internal static class EntityKind
     public static Task<string?> FindConflictAsync(OrchestratorSetting setting, JobKind kind) => kind.Entities is null
         ? Task.FromResult<string?>(null)
         : PartitionReader.FindConflictAsync(setting, kind.Name, kind.Options.Declared.Count);
+
+    /// <summary>For a sender that only enqueues, and so need not know the type of the state.</summary>
+    /// <exception cref="InvalidOperationException">No orchestrator that has started has the kind.</exception>
+    public static EntityCallClient ClientOf(
+        IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)> orchestrators, string kind)
+    {
+        IEnumerable<EntityCallClient> clients =
+            from started in orchestrators
+            from added in started.Setting.Options.Jobs
+            where added.Entities is not null && kind.Equals(added.Name, StringComparison.Ordinal)
+            select new EntityCallClient(started.Setting, started.Sender, added, timeout: TimeSpan.Zero);
+        return clients.FirstOrDefault() ?? throw new InvalidOperationException(
+            $"No orchestrator that has started has the entities \"{kind}\". Call AddEntities or AddEntityClient.");
+    }
 
     /// <param name="activate">Null if the process only calls the entities.</param>
     public static OrchestratorOptions AddTo<TState>(

@@ -16,6 +16,8 @@ internal static class JobServices
         services.TryAddKeyedSingleton(typeof(IJobs<>), KeyedService.AnyKey, typeof(NamedKind<>));
         services.TryAddSingleton(typeof(IEntities<>), typeof(OnlyEntities<>));
         services.TryAddKeyedSingleton(typeof(IEntities<>), KeyedService.AnyKey, typeof(NamedEntities<>));
+        services.TryAddKeyedSingleton(KeyedService.AnyKey, (provider, kind) =>
+            EntityKind.ClientOf(provider.GetRequiredService<OrchestratorDirectory>().Senders(), $"{kind}"));
         services.TryAddSingleton(provider => SchedulesOf(provider, orchestrator: null));
         services.TryAddKeyedSingleton(KeyedService.AnyKey, (provider, name) => SchedulesOf(provider, $"{name}"));
     }

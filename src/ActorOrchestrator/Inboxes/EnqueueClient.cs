@@ -95,7 +95,8 @@ internal sealed class EnqueueClient(
                 continue;
             }
 
-            part.Refusal = _gate.TryReserve(new InboxDemand(path, part.Unreserved, part.Options.InboxLimit)
+            part.Refusal = InboxGate.FindOversized(path, part.Unreserved, part.Options.InboxLimit);
+            part.Refusal ??= _gate.TryReserve(new InboxDemand(path, part.Unreserved, part.Options.InboxLimit)
             {
                 Reminders = part.Message.Reminder is null ? 0 : 1,
                 MaxStoreShare = path.IsEntities ? MaxShareForExistingEntities : StoreUsage.NearlyFullShare,

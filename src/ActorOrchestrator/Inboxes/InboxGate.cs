@@ -154,6 +154,14 @@ internal sealed class InboxGate(
     public static JobException BeingDeleted(JobAddress path) =>
         new("AO-JOB-0301", $"The job {path.Kind}/{path.Id} is being deleted.");
 
+    /// <returns>Null if the message fits into an empty inbox.</returns>
+    public static JobException? FindOversized(JobAddress path, int weight, long limit)
+    {
+        string option = path.IsEntities ? "BacklogLimit" : "InboxLimit";
+        return weight <= limit ? null : new JobException(
+            "AO-JOB-0302", $"The message counts as {weight}, and the {option} of {path.Kind} is {limit}. {Weights}");
+    }
+
     public static JobException FullEntity(OutgoingMessage message) =>
         new("AO-JOB-0330", $"The inbox of {message.To.Kind}/{message.Entity} has reached its limit (InboxLimit).");
 

@@ -39,8 +39,8 @@ internal sealed class InboxRepairClient(
 
         async Task<int> RetryPageAsync(IList<KeyValue> page)
         {
-            IEnumerable<KeyValue> chosen =
-                page.Where(kv => key is not null || EntryOf(kv).Header is not { IsSaved: true });
+            IEnumerable<KeyValue> chosen = page.Where(kv =>
+                key is not null || EntryOf(kv).Header is not ({ IsSaved: true } or { KeepsOrder: true }));
             bool[] retried = await Task.WhenAll(chosen.Select(ReviveAsync)).ConfigureAwait(false);
             return retried.Count(isRetried => isRetried);
         }

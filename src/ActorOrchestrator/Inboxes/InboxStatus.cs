@@ -82,6 +82,9 @@ public sealed record InboxEntry(string Key, InboxEntryState State)
 
     /// <summary>Why the last one has; null if none has.</summary>
     public string? LastError { get; init; }
+
+    /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
+    internal bool KeepsOrder { get; init; }
 }
 
 /// <summary>What an entry of an inbox is.</summary>

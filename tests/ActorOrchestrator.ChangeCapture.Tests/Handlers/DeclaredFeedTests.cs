@@ -142,10 +142,9 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
-    public async Task After_a_rollback_the_feed_continues_without_the_new_table_and_says_so()
+    public async Task After_a_rollback_the_feed_waits_until_an_operator_excludes_the_new_table()
     {
-        await using App app = await StartAsync(OnlyA, removalDelay: TimeSpan.FromSeconds(1));
+        await using App app = await StartAsync(OnlyA);
         await app.CalledAsync("end s.a");
         await using (App next = await StartAsync(Both))
         {
@@ -153,9 +152,37 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
         }
 
         await SqlAsync("INSERT b VALUES (1); INSERT a VALUES (2)");
+        await app.ReasonAsync("ao feed exclude");
+        await Assert.ThrowsAsync<FeedException>(() => app.Feeds.ExcludeAsync("app", "s.typo"));
+        await app.Feeds.ExcludeAsync("app", "s.b");
 
         await app.CalledAsync("Insert s.a 2");
         await app.UntilAsync(feed => feed.Notes.Any(note => note.Contains("s.b", StringComparison.Ordinal)));
+        await Assert.ThrowsAsync<FeedException>(() => app.Feeds.ExcludeAsync("app", "s.a"));
+    }
+
+    [Fact]
+    public async Task A_failed_flush_names_its_transaction_and_the_others_are_delivered()
+    {
+        await using App app = await StartAsync(OnlyA);
+        await app.CalledAsync("end s.a");
+        await app.Feeds.PauseAsync("app");
+        await app.Feeds.WaitAsync("app");
+        await SqlAsync("INSERT a VALUES (1); INSERT a VALUES (2); INSERT a VALUES (3)");
+        string refused = (await fixture.Server.ScalarAsync("SELECT @@gtid_binlog_pos"))!;
+        await SqlAsync(string.Concat(Enumerable.Range(4, 20).Select(id => $"INSERT a VALUES ({id});")));
+        app.Calls.Then = async (call, _) =>
+        {
+            IEnumerable<string> scope = app.Calls.All.Reverse().TakeWhile(earlier => earlier is not "dispose");
+            Assert.False(call is "flush" && scope.Contains("Insert s.a 3", StringComparer.Ordinal));
+        };
+
+        await app.Feeds.ResumeAsync("app");
+
+        Assert.Matches($"(?s)FlushAsync.*changes of s.a.*--skip {refused}`", (await app.ReasonAsync("--skip")).Reason);
+        app.Calls.All.Clear();
+        await app.Feeds.ResumeAsync("app", FeedStart.Skipping(refused));
+        await app.UntilAsync(feed => feed.State is FeedState.Normal && app.Calls.All.Contains("Insert s.a 23"));
     }
 
     [Fact]
@@ -175,12 +202,8 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
 
     private Task SqlAsync(string sql) => fixture.Server.ExecuteAsync($"USE s; {sql}");
 
-    private Task<App> StartAsync(Action<FeedBuilder> routes, string? settings = null, TimeSpan? removalDelay = null)
-    {
-        routes += feed => feed.RemovalDelay = removalDelay ?? TimeSpan.MaxValue;
-        return App.StartAsync(
-            o => o.AddMySqlFeed("app", $"{fixture.Server.ConnectionString};Database=s", routes, settings), _store);
-    }
+    private Task<App> StartAsync(Action<FeedBuilder> routes, string? settings = null) => App.StartAsync(
+        o => o.AddMySqlFeed("app", $"{fixture.Server.ConnectionString};Database=s", routes, settings), _store);
 
     private sealed record Wide(long Id);
 

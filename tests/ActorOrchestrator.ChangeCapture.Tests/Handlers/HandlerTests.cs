@@ -21,6 +21,19 @@ public sealed class HandlerTests
     }
 
     [Fact]
+    public async Task The_tester_splits_a_change_of_the_key()
+    {
+        await using ServiceProvider services = Declare(feed => feed.Handle<Row, Recorder>("a"));
+
+        await new FeedTester(services, "app").SendTransactionAsync(
+            Change.Update(new Row(1), new Row(1)).ToUntyped("s.a"),
+            Change.Update(new Row(1), new Row(2)).ToUntyped("s.a"));
+
+        Assert.Equal(
+            ["Update s.a 1", "Delete s.a 1", "Insert s.a 2", "commit"], services.GetRequiredService<Calls>().Events);
+    }
+
+    [Fact]
     public async Task A_handler_that_blocks_is_named_and_canceled_and_is_retried_only_after_it_has_returned()
     {
         await using App app = await App.StartAsync(o => o

@@ -96,6 +96,15 @@ public sealed class JobRouteTests : IAsyncLifetime
         Assert.Empty(await Jobs.ListAsync());
     }
 
+    [Fact]
+    public async Task A_change_that_outweighs_an_empty_inbox_is_not_reported_as_a_full_inbox()
+    {
+        Task batch = _app.Tester.SendTransactionAsync(Insert(new(1, "ann", new('x', 5_000))));
+
+        SinkException failure = await Assert.ThrowsAsync<SinkException>(() => batch.WaitAsync(RealTime.Patience));
+        Assert.Contains("counts as 16, and the InboxLimit of owners is 8", failure.Message, StringComparison.Ordinal);
+    }
+
     private static Change Insert(Item item, long ts = 0) => (Change.Insert(item) with { Ts = ts }).ToUntyped("s.items");
 
     private async Task ExpireOldestIdAsync()

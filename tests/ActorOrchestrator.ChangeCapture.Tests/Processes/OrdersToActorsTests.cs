@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Tests.Handlers;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Processes;
@@ -20,9 +19,10 @@ public sealed class OrdersToActorsTests
         await server.ExecuteAsync(
             "CREATE DATABASE s; CREATE TABLE s.orders (id BIGINT KEY, customer_id INT, total DECIMAL(10,2)); "
             + $"INSERT s.orders SELECT seq, seq % {Customers}, seq FROM s.seq_1_to_{FirstOrders}");
-        await using App store = await App.StartAsync(_ => { });
-        await using var etcd = EtcdClient.Connect(store.Etcd);
-        var jobs = new JobClient(etcd, KeyPrefix.Of("/shop/"));
+        await using App store = await App.StartAsync(
+            _ => { },
+            jobs: o => o.AddEntityClient<Dictionary<long, decimal>>("customers").Root = KeyPrefix.Of("/shop/"));
+        IEntities<Dictionary<long, decimal>> customers = store.Get<IEntities<Dictionary<long, decimal>>>();
         int step = 0;
         for (int kills = TestRun.IsLong ? 10 : 1; kills > 0; kills--)
         {
@@ -42,7 +42,7 @@ public sealed class OrdersToActorsTests
         await using ToolProcess last = Start(server, store);
         IReadOnlyList<string?[]> rows = await server.QueryAsync("SELECT customer_id, id, total FROM s.orders");
         HashSet<string> expected = [.. rows.Select(row => string.Join(' ', row))];
-        await RealTime.UntilAsync(async () => expected.SetEquals(await OrdersAsync(jobs)), () => last.Output);
+        await RealTime.UntilAsync(async () => expected.SetEquals(await OrdersAsync(customers)), () => last.Output);
     }
 
     private static string Transaction(int step)
@@ -56,12 +56,14 @@ public sealed class OrdersToActorsTests
         return $"BEGIN; INSERT s.orders VALUES (-{step}, {step % Customers}, 1); {change} WHERE id = {step}; COMMIT;";
     }
 
-    private static async Task<IEnumerable<string>> OrdersAsync(JobClient jobs) =>
-        from job in await Task.WhenAll(
-            Enumerable.Range(0, Customers).Select(id => jobs.GetStatusAsync("customers", $"{id}")))
-        from order in JsonElement.Parse(job?.Checkpoint ?? "{}").EnumerateObject()
-        where order.Value.GetDecimal() is not 0
-        select $"{job!.Id} {order.Name} {order.Value}";
+    private static async Task<IEnumerable<string>> OrdersAsync(IEntities<Dictionary<long, decimal>> customers)
+    {
+        Dictionary<long, decimal>?[] states =
+            await Task.WhenAll(Enumerable.Range(0, Customers).Select(id => customers.GetStateAsync($"{id}")));
+        return from state in states.Index()
+               from order in state.Item ?? []
+               select FormattableString.Invariant($"{state.Index} {order.Key} {order.Value}");
+    }
 
     private static ToolProcess Start(LocalServer server, App store)
     {

@@ -1,6 +1,8 @@
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Definitions;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.ChangeCapture.Sources.MySql;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
@@ -9,52 +11,58 @@ using ActorOrchestrator.MySql.Schemas.Ddl;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
 
-/// <summary>Gives the rows of one version of a table what later migrations gave the table's existing rows, so that
-/// code which was deployed with those migrations can map them. It only adds columns. Pure.</summary>
+/// <summary>Gives the rows of one version of a table the present names of its columns, and what later migrations gave
+/// the table's existing rows. All other names that a column has had become its aliases, so that older and newer code
+/// can both map the rows. Pure.</summary>
 internal sealed class RowUpgrade
 {
     private readonly List<UpgradedColumn> _columns;
-    private readonly ChangeTable _table;
 
-    /// <param name="first">A change of that version.</param>
-    /// <param name="statements">Those of the backlog.</param>
-    public RowUpgrade(Change first, IEnumerable<LoggedDdl> statements)
+    // The earlier names of the columns, by index, oldest first.
+    private readonly List<ColumnAlias> _aliases = [];
+
+    /// <param name="old">The version.</param>
+    /// <param name="position">Of a row of that version; null for the present.</param>
+    /// <param name="statements">Those of the backlog on the table.</param>
+    /// <param name="former">As of the end of the backlog.</param>
+    /// <param name="otherVersions">See <see cref="ChangeTable.NamesOfOtherVersions"/>.</param>
+    public RowUpgrade(
+        ChangeTable old, BinlogPosition? position, IEnumerable<ColumnEdits> statements, FormerName[] former,
+        ImmutableArray<string> otherVersions)
     {
-        ChangeTable old = first.Table;
-        var position = new BinlogPosition(first.Origin.File, first.Origin.Offset);
         _columns = [.. old.Columns.Select((column, at) => new UpgradedColumn(column, at))];
-        foreach (LoggedDdl ddl in statements.Where(ddl => Alters(ddl, old.Id)))
+        foreach (ColumnEdits edits in statements)
         {
-            foreach (DdlStatement part in ddl.Outline() ?? [])
+            if (edits.Statement.Position > position)
             {
-                if (ddl.Position > position)
-                {
-                    Follow(part, ddl);
-                }
+                Follow(edits);
+            }
 
-                // Its rows are empty until they are backfilled, which also concerns the changes after it.
-                if (part is AddColumn { Definition.Column: { Default: null } added })
-                {
-                    MarkIfRequired(added);
-                }
+            // Its rows are empty until they are backfilled, which also concerns the changes after it.
+            foreach (AddColumn add in edits.Additions.Where(add => add.Definition.Column.Default is null))
+            {
+                MarkIfRequired(add.Definition.Column);
             }
         }
 
-        _table = new ChangeTable(old.Schema, old.Name, [.. _columns.Select(one => one.Column)], old.Key)
+        ImmutableArray<ColumnAlias> aliases = AliasesWith(former);
+        Table = new ChangeTable(old.Schema, old.Name, [.. _columns.Select(one => one.Column)], old.Key)
         {
             Conventions = old.Conventions,
             Definitions = old.Definitions.IsEmpty
                 ? []
                 : [.. _columns.Select(one => one.Added ?? old.Definitions[one.Source!.Value])],
             LaterRequired = [.. Enumerable.Range(0, _columns.Count).Where(at => _columns[at].BecomesRequired)],
+            Aliases = aliases,
+            LostNames = [.. former.Select(one => one.Name).Where(name => IsFree(name, aliases))],
+            NamesOfOtherVersions = otherVersions,
         };
     }
 
-    public Change Apply(Change change) =>
-        change with { Table = _table, Before = Apply(change.Before), After = Apply(change.After) };
+    public ChangeTable Table { get; }
 
-    private static bool Alters(LoggedDdl ddl, QualifiedName table) =>
-        ddl.Names is [var name, ..] && (name == table || TableFilter.OriginalsOf(name).Contains(table));
+    public Change Apply(Change change) =>
+        change with { Table = Table, Before = Apply(change.Before), After = Apply(change.After) };
 
     /// <returns>Null if it depends on the row, the time or the session's time zone.</returns>
     private static Cell? ValueOf(DefaultValue value, ColumnKind kind)
@@ -89,26 +97,65 @@ internal sealed class RowUpgrade
         return CellValues.Moment(kind, new DateTime(ticks - (ticks % precision), DateTimeKind.Unspecified));
     }
 
-    private ChangeRow? Apply(ChangeRow? row) => row is null
-        ? null
-        : new ChangeRow([.. _columns.Select(one => one.Source is { } at ? row.Cells[at] : one.Value)], _table);
-
-    private void Follow(DdlStatement part, LoggedDdl ddl)
+    private ChangeRow? Apply(ChangeRow? row)
     {
-        switch (part)
+        if (row is null)
         {
-            case AddColumn { Definition.Column: { Generated: null, IsAutoIncrement: false } column }:
-                Add(column, ddl);
-                break;
-            case RenameColumn rename:
-                AddAlias(rename.Column, rename.To);
-                break;
-            case ModifyColumn { Definition.Column: var column } change:
-                AddAlias(change.Column, column.Name);
-                MarkIfRequired(column);
-                break;
+            return null;
+        }
+
+        // Columns are only ever appended.
+        Cell[] cells = row.Cells;
+        IEnumerable<Cell> added = _columns.Skip(cells.Length).Select(one => one.Value);
+        return new ChangeRow(cells.Length == _columns.Count ? cells : [.. cells, .. added], Table);
+    }
+
+    private void Follow(ColumnEdits edits)
+    {
+        (int At, string? Name)[] moves =
+            [.. edits.Moves.Select(move => (At: IndexOf(move.Old), move.New)).Where(move => move.At >= 0)];
+        foreach ((int at, string? name) in moves)
+        {
+            // A dropped column keeps its name as an alias, for the code that still reads it.
+            _aliases.Add(new ColumnAlias(_columns[at].Column.Name, at));
+            _columns[at] = _columns[at] with { Column = _columns[at].Column with { Name = name ?? "" } };
+        }
+
+        foreach (AddColumn add in edits.Additions)
+        {
+            _aliases.RemoveAll(alias => Names.AreAlike(alias.Name, add.Column));
+            if (add.Definition.Column is { Generated: null, IsAutoIncrement: false } column)
+            {
+                Add(column, edits.Statement);
+            }
+        }
+
+        foreach (ModifyColumn change in edits.Parts.OfType<ModifyColumn>())
+        {
+            MarkIfRequired(change.Definition.Column);
         }
     }
+
+    private ImmutableArray<ColumnAlias> AliasesWith(FormerName[] former)
+    {
+        // A row can also lack a rename that the history has: it is of another table of the rule, or an online schema
+        // change has not swapped its copy in yet.
+        IEnumerable<ColumnAlias> earlier = former.Where(one => one.Column is not null)
+            .Select(one => new ColumnAlias(one.Name, IndexOfAlike(one.Column!)));
+        IEnumerable<ColumnAlias> later = former.Where(one => one.Column is not null)
+            .Select(one => new ColumnAlias(one.Column!, IndexOfAlike(one.Name)));
+        return
+        [
+            .. Enumerable.Reverse(_aliases).Concat(earlier).Concat(later)
+                .Where(alias => alias.Column >= 0 && IndexOfAlike(alias.Name) < 0)
+                .DistinctBy(alias => Names.Normalize(alias.Name), StringComparer.Ordinal),
+        ];
+    }
+
+    private bool IsFree(string name, ImmutableArray<ColumnAlias> aliases) =>
+        IndexOfAlike(name) < 0 && !aliases.Any(alias => Names.AreAlike(alias.Name, name));
+
+    private int IndexOfAlike(string name) => _columns.FindIndex(one => Names.AreAlike(one.Column.Name, name));
 
     private void Add(ColumnSchema definition, LoggedDdl ddl)
     {
@@ -122,14 +169,6 @@ internal sealed class RowUpgrade
         if (value is not null && IndexOf(definition.Name) < 0)
         {
             _columns.Add(new(column, Source: null) { Added = definition, Value = value.Value });
-        }
-    }
-
-    private void AddAlias(string old, string name)
-    {
-        if (IndexOf(old) is >= 0 and var at && IndexOf(name) < 0)
-        {
-            _columns.Add(_columns[at] with { Column = _columns[at].Column with { Name = name } });
         }
     }
 

@@ -1,31 +1,29 @@
 using System.Runtime.CompilerServices;
-using ActorOrchestrator.ChangeCapture.Definitions;
+using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
 
-/// <summary>The upgrades of a sink's rows. Finding the migrations reads the feed's whole backlog, so that is done
-/// only at the start, when new code meets old rows, and when a row cannot be mapped.</summary>
-internal sealed class RowUpgrades(SinkContext feed)
+/// <summary>Keeps the upgrade of each version of a table.</summary>
+/// <param name="upgradeOf">Returns null if the rows need none.</param>
+internal sealed class RowUpgrades(Func<ChangeTable, BinlogPosition, RowUpgrade?> upgradeOf)
 {
-    private readonly ConditionalWeakTable<ChangeTable, RowUpgrade> _byTable = [];
-    private LoggedDdl[] _statements = [];
+    private readonly ConditionalWeakTable<ChangeTable, RowUpgrade?> _byTable = [];
 
-    public bool HasLearned { get; private set; }
+    public ReadOnlyMemory<Change> Apply(ReadOnlyMemory<Change> batch) => Array.ConvertAll(batch.ToArray(), Apply);
 
-    /// <returns>Whether the binlog has a migration that was not known yet.</returns>
-    public async Task<bool> LearnAsync(CancellationToken cancel)
+    private Change Apply(Change change)
     {
-        long? last = _statements is [.., var known] ? known.Id : null;
-        _statements = await feed.ReadPendingAlters(cancel).ConfigureAwait(false);
-        HasLearned = true;
-        _byTable.Clear();
-        return _statements is [.., var newest] && newest.Id != last;
+        if (change.Row is null || change.Origin.File is "")
+        {
+            return change;
+        }
+
+        if (!_byTable.TryGetValue(change.Table, out RowUpgrade? upgrade))
+        {
+            upgrade = upgradeOf(change.Table, new BinlogPosition(change.Origin.File, change.Origin.Offset));
+            _byTable.Add(change.Table, upgrade);
+        }
+
+        return upgrade?.Apply(change) ?? change;
     }
-
-    public ReadOnlyMemory<Change> Apply(ReadOnlyMemory<Change> batch) =>
-        _statements is [] ? batch : Array.ConvertAll(batch.ToArray(), Apply);
-
-    private Change Apply(Change change) => change.Row is null || change.Origin.File is ""
-        ? change
-        : _byTable.GetValue(change.Table, _ => new RowUpgrade(change, _statements)).Apply(change);
 }

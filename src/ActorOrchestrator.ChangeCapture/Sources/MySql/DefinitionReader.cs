@@ -74,11 +74,11 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
         return (await BacklogAsync(to, null, stop).ConfigureAwait(false)).Rewind(known, end);
     }
 
-    /// <inheritdoc cref="IChangeSource.AltersAsync"/>
-    public async Task<LoggedDdl[]> AltersAsync(BinlogCheckpoint place, CancellationToken stop)
+    /// <inheritdoc cref="IChangeSource.ReadSchemaAsync"/>
+    public async Task<SchemaBacklog> ReadSchemaAsync(BinlogCheckpoint place, CancellationToken stop)
     {
         LoggedDdl[] alters = await StatementsAsync(place, stop)
-            .Where(ddl => ddl.Head.Kind is DdlKind.AlterTable && filter.Passes(ddl.Names[0] with { Table = "" }))
+            .Where(ddl => ddl.Names.Any(name => filter.Passes(name with { Table = "" })))
             .Take(Limits.ReplacedDefinitions).ToArrayAsync(stop).ConfigureAwait(false);
         foreach (LoggedDdl ddl in alters.Where(ddl => ddl.TimeZone is not null))
         {
@@ -89,7 +89,31 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
             ddl.UtcOffset = offset is "" ? null : TimeSpan.FromSeconds(int.Parse(offset, CultureInfo.InvariantCulture));
         }
 
-        return alters;
+        // A statement in between only makes the tables newer, and the feed reviews them again when it gets there.
+        return new SchemaBacklog(alters, await ReadColumnsAsync(stop).ConfigureAwait(false));
+    }
+
+    /// <summary>The tables of the feed, without their keys.</summary>
+    public async Task<ChangeTable[]> ReadColumnsAsync(CancellationToken stop)
+    {
+        List<ChangeTable> tables = [];
+        foreach ((QualifiedName name, _) in await server.TablesAsync(filter.Passes, stop).ConfigureAwait(false))
+        {
+            List<string?[]> rows = await server.QueryAsync(
+                "SELECT COLUMN_NAME, COLUMN_TYPE, COLLATION_NAME, IS_NULLABLE FROM information_schema.COLUMNS "
+                + $"WHERE {SqlSession.About(name)} ORDER BY ORDINAL_POSITION",
+                stop).ConfigureAwait(false);
+            ShapeColumn[] columns = [.. rows.Select(row => new ShapeColumn(row[0]!, row[1]!, row[2], row[3] is "YES"))];
+            if (columns is not [])
+            {
+                tables.Add(new ChangeTable(name.Schema, name.Table, [.. columns.Select(one => one.Column)], [])
+                {
+                    NullableColumns = [.. Enumerable.Range(0, columns.Length).Where(at => columns[at].IsNullable)],
+                });
+            }
+        }
+
+        return [.. tables];
     }
 
     private static async Task<string?> ShowTextAsync(SqlSession server, QualifiedName table, CancellationToken stop)

@@ -26,6 +26,7 @@ internal sealed class LogWindow
     private List<Change> _changes = [];
     private ImmutableArray<Finding> _notes = [];
     private ImmutableArray<string> _ddls = [];
+    private ImmutableArray<LoggedDdl> _statements = [];
     private ChangeOrigin? _origin;
     private BinlogCheckpoint? _formerUntil;
     private TableStep.Created? _created;
@@ -204,10 +205,11 @@ internal sealed class LogWindow
         {
             Notes = _notes,
             Ddls = _ddls,
+            Statements = _statements,
             Ended = after is null ? null : _origin,
             IsDdl = _hasStatement,
         };
-        (_changes, _notes, _ddls, _bytes) = ([], [], [], 0);
+        (_changes, _notes, _ddls, _statements, _bytes) = ([], [], [], [], 0);
         return piece;
     }
 
@@ -286,6 +288,7 @@ internal sealed class LogWindow
         (WrittenDdl ddl, StatementHead head) = (logged.Written, logged.Head);
         Tables.Follow(logged);
         _hasStatement = true;
+        _statements = logged.ChangesDefinitions ? _statements.Add(logged) : _statements;
         QualifiedName[] own = [.. head.Tables.Where(_spec.Filter.Passes)];
         if (query.ChangesRows && !_isSkipping)
         {

@@ -21,8 +21,25 @@ internal sealed class MySqlSource : IChangeSource
     public MySqlSource(SourceContext context, MySqlSpec spec)
     {
         (_context, _needs) = (context, ServerCheck.NeedsOf(context.Spec));
-        _hosts = [.. spec.Hosts.Select(address => OptionsOf(spec, address))];
+        uint serverId = spec.ServerId is 0 || context.IsVisitor ? context.ServerId : spec.ServerId;
+        _hosts = [.. spec.Hosts.Select(address => OptionsOf(spec, address, serverId, context.Time))];
         _choice = new HostChoice(_hosts, _needs);
+    }
+
+    /// <summary>Reads tables from the first host, which needs no binlog.</summary>
+    public static async Task<ChangeTable[]> ReadColumnsAsync(
+        MySqlSpec spec, TableFilter filter, TimeProvider time, CancellationToken stop)
+    {
+        BinlogOptions host = OptionsOf(spec, spec.Hosts[0], serverId: 1, time);
+        try
+        {
+            using SqlSession server = await SqlSession.OpenAsync(host, stop).ConfigureAwait(false);
+            return await new DefinitionReader(server, filter).ReadColumnsAsync(stop).ConfigureAwait(false);
+        }
+        catch (BinlogException failure)
+        {
+            throw SourceFailures.Of(failure, host);
+        }
     }
 
     /// <summary>Every host, since each may have to take over; but one that works is enough.</summary>
@@ -122,9 +139,9 @@ internal sealed class MySqlSource : IChangeSource
         new Cursor { Position = start.Position, Server = start.Server },
         host => new StartPreparation(_context, host).CheckAsync(stop), stop);
 
-    public Task<LoggedDdl[]> AltersAsync(Cursor cursor, CancellationToken stop) => AtAsync(
+    public Task<SchemaBacklog> ReadSchemaAsync(Cursor cursor, CancellationToken stop) => AtAsync(
         cursor,
-        host => new DefinitionReader(host.Source.Session, _context.Spec.Filter).AltersAsync(host.From!.Start, stop),
+        host => new DefinitionReader(host.Source.Session, _context.Spec.Filter).ReadSchemaAsync(host.From!.Start, stop),
         stop);
 
     public Task<Cursor> PrepareAsync(Cursor former, Cursor next, bool hasNewPosition, CancellationToken stop)
@@ -261,7 +278,8 @@ internal sealed class MySqlSource : IChangeSource
         }
     }
 
-    private BinlogOptions OptionsOf(MySqlSpec spec, (string Host, int Port) address) => new()
+    private static BinlogOptions OptionsOf(
+        MySqlSpec spec, (string Host, int Port) address, uint serverId, TimeProvider time) => new()
     {
         Host = address.Host,
         Port = address.Port,
@@ -270,12 +288,12 @@ internal sealed class MySqlSource : IChangeSource
         Tls = spec.Tls,
         AllowPublicKeyRetrieval = spec.AllowsPublicKeyRetrieval,
         ServerPublicKeyPem = spec.ServerPublicKeyPem,
-        ServerId = spec.ServerId is 0 || _context.IsVisitor ? _context.ServerId : spec.ServerId,
+        ServerId = serverId,
         ConnectTimeout = Limits.Connect,
 
         // The feed reconnects, so that it asks its session and tries its other hosts.
         ReconnectsMax = 0,
         AllowStatements = true,
-        Clock = _context.Time,
+        Clock = time,
     };
 }

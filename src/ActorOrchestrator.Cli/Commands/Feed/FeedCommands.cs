@@ -164,6 +164,29 @@ internal sealed class FeedSnapshot : FeedCommand
     }
 }
 
+/// <summary><c>ao feed exclude</c>.</summary>
+internal sealed class FeedExclude : FeedCommand
+{
+    private readonly Argument<string> _table = Required<string>("TABLE", "A table, such as shop.orders.");
+
+    public FeedExclude()
+        : base("exclude", "Takes a table out of a feed that is declared in code, as after a rollback.",
+            "ao feed exclude shop shop.orders", "the feed is running") =>
+        Add(_table);
+
+    /// <inheritdoc/>
+    protected override string LossOf(ParseResult arguments) =>
+        $"The changes of {arguments.GetRequiredValue(_table)} will not be sent, also those that are waiting.";
+
+    /// <inheritdoc/>
+    protected override async Task<string> ChangeAsync(
+        FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
+    {
+        await client.ExcludeAsync(feed, arguments.GetRequiredValue(_table), stop);
+        return "continues without the table, until a running process declares it.";
+    }
+}
+
 /// <summary><c>ao feed remove</c>.</summary>
 internal sealed class FeedRemove : FeedCommand
 {

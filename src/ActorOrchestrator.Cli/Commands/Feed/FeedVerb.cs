@@ -17,7 +17,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
         new("feed", "Changefeeds: stream the changes of a database to Kafka, a webhook or files.")
     {
         new FeedRun(), new FeedCheck(), new FeedTail(), new FeedApply(), new FeedList(), new FeedShow(),
-        new FeedPause(), new FeedResume(), new FeedSnapshot(), new FeedRemove(), new FeedImport(),
+        new FeedPause(), new FeedResume(), new FeedSnapshot(), new FeedExclude(), new FeedRemove(), new FeedImport(),
     };
 
     /// <inheritdoc/>

@@ -26,6 +26,10 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public bool WantsReplyType { get; init; }
 
+    /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
+    [JsonIgnore]
+    public bool KeepsOrder { get; init; }
+
     /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
     public string? Outcome { get; init; }
 

@@ -79,7 +79,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         }
 
         return body.WrittenCount <= Limits.InputBytes
-            ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0)
+            ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0) { KeepsOrder = codec.KeepsOrder }
             : throw new JobException(
                 "AO-JOB-0302", $"{Name()} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
 

@@ -1,3 +1,4 @@
+using System.Reflection;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys.Json;
 
@@ -8,11 +9,13 @@ internal static class MessageCodecs
 {
     public static InputCodec Of<T>(string? name, ICodec<T>? codec)
     {
-        bool namesArguments = typeof(T).IsDefined(typeof(GenericMessageAttribute), inherit: false);
-        name ??= namesArguments ? TypeNames.Of(typeof(T)) : typeof(T).Name;
+        GenericMessageAttribute? generic = typeof(T).GetCustomAttribute<GenericMessageAttribute>(inherit: false);
+        name ??= generic is null ? typeof(T).Name : TypeNames.Of(typeof(T));
         ArgumentException.ThrowIfNullOrEmpty(name);
-        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true);
-        return InputCodec.Of(name, codec) with { FindFault = FindFault };
+        codec ??= generic is null
+            ? SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true)
+            : (ICodec<T>)Activator.CreateInstance(generic.Codec.MakeGenericType(typeof(T).GenericTypeArguments))!;
+        return InputCodec.Of(name, codec) with { FindFault = FindFault, KeepsOrder = generic is { KeepsOrder: true } };
 
         string? FindFault()
         {

@@ -11,6 +11,9 @@ internal sealed record InputCodec(
     /// </summary>
     public Func<string?> FindFault { get; init; } = static () => null;
 
+    /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
+    public bool KeepsOrder { get; init; }
+
     /// <summary>Wraps a decoded message in the <see cref="Delivery{T}"/> of the registered type.</summary>
     public required Func<object, DeliveryTicket, IDelivery> Deliver { get; init; }
 

@@ -36,6 +36,7 @@ internal sealed class MessageEncoder(int sender)
             Entity = message.Entity,
             Callers = callers,
             WantsReplyType = message.WantsReplyType,
+            KeepsOrder = message.KeepsOrder,
             Trace = message.Trace,
             TraceState = message.TraceState,
         });

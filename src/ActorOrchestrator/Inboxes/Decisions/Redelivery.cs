@@ -9,6 +9,7 @@ internal static class Redelivery
 
     private const int MaxErrorLength = 500;
     private const string AlreadySaved = "Its handler had already saved, so a retry could apply it twice.";
+    private const string Overtaken = "Later changes pass it, so it is retried only by its key.";
 
     public static bool IsDeadLetter(StoredMessage entry) =>
         entry.Name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal);
@@ -36,13 +37,24 @@ internal static class Redelivery
             return new StoredMessage(deadName, entry.Value);
         }
 
+        bool isLimited = !before.KeepsOrder || options.HasOwnMaxDeliveries;
+        bool isDead = isPermanent || before.IsSaved || (isLimited && before.Attempts + 1 >= options.MaxDeliveries);
+        if (before.IsSaved)
+        {
+            error = $"{AlreadySaved} {error}";
+        }
+        else if (isDead && before.KeepsOrder)
+        {
+            error = $"{Overtaken} {error}";
+        }
+
         MessageHeader header = before with
         {
             Attempts = before.Attempts + 1,
-            Error = ExceptionChain.Truncate(before.IsSaved ? $"{AlreadySaved} {error}" : error, MaxErrorLength),
+            Error = ExceptionChain.Truncate(error, MaxErrorLength),
             RetryAt = null,
         };
-        if (isPermanent || header.IsSaved || header.Attempts >= options.MaxDeliveries)
+        if (isDead)
         {
             return new StoredMessage(deadName, StoredMessage.Encode(header, entry.Body));
         }

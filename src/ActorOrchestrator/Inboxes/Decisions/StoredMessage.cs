@@ -79,6 +79,7 @@ internal sealed class StoredMessage(string name, ByteString value)
         RetryAt = Header?.RetryAt,
         Attempts = Header?.Attempts ?? 0,
         IsSaved = Header?.IsSaved ?? false,
+        KeepsOrder = Header?.KeepsOrder ?? false,
         LastError = Header is null ? MessageHeader.Unreadable : Header.Error,
     };
 
@@ -119,6 +120,11 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>Whether the reply must name its type, because the caller does not know it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WantsReplyType { get; init; }
+
+    /// <summary>Whether it would undo later commands if it came after them, as a change of a row does. By default it
+    /// is retried without a limit, and as a dead letter only by its key.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool KeepsOrder { get; init; }
 
     public string? Reminder { get; init; }
 

@@ -1,0 +1,120 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Mapping;
+
+namespace ActorOrchestrator.ChangeCapture.Handlers;
+
+/// <summary>Compares what the routes of one rule read now with what they have read before. Pure.</summary>
+/// <remarks>Invariant: a name is in <see cref="RoutedTables.Read"/> only if the route has got its column's values for
+/// all rows, or a snapshot is queued that sends them.</remarks>
+internal sealed class ColumnReview
+{
+    private readonly FormerNames _former;
+    private readonly ChangeTable[] _tables;
+    private readonly ILookup<QualifiedName, string> _reused;
+
+    /// <param name="rule">Of the routes.</param>
+    /// <param name="known">Null for a rule that is new, whose tables get their first snapshot anyway.</param>
+    /// <param name="statements">Those that it does not include yet.</param>
+    /// <param name="present">The tables of the feed, after those statements.</param>
+    /// <param name="routes">Each with the names that the other versions of it read.</param>
+    public ColumnReview(
+        TableRule rule, RoutedTables? known, IEnumerable<ColumnEdits> statements, IEnumerable<ChangeTable> present,
+        IEnumerable<(Route Route, string[][] Others)> routes)
+    {
+        _former = new FormerNames(known?.Former ?? []);
+        _reused = (
+            from edits in statements
+            from table in edits.Tables.Where(rule.Matches).TakeLast(1)
+            from name in _former.Follow(edits, rule.IsOneTable)
+            select (table, name)).ToLookup(one => one.table, one => one.name);
+        FormerName[] former = [.. _former.All];
+        _tables =
+        [
+            .. present.Where(table => rule.Matches(table.Id))
+                .Select(table => new RowUpgrade(table, position: null, [], former, []).Table),
+        ];
+
+        ImmutableSortedDictionary<string, ImmutableArray<string>>? read = known?.Read;
+        if (_tables is not [])
+        {
+            read = routes.GroupBy(one => one.Route.Receiver, StringComparer.Ordinal).ToImmutableSortedDictionary(
+                same => same.Key,
+                same => Compare([.. same], known?.Read?.GetValueOrDefault(same.Key, [])),
+                StringComparer.Ordinal);
+        }
+
+        Result = new RoutedTables($"{rule}") { Former = _former.All, Read = read };
+    }
+
+    public RoutedTables Result { get; }
+
+    /// <summary>The tables of which a route lacks values, each with the names.</summary>
+    public List<(QualifiedName Table, string Name)> Lacking { get; } = [];
+
+    /// <summary>See <see cref="MappingGaps"/>.</summary>
+    public List<string> Gaps { get; } = [];
+
+    /// <param name="routes">Those of one receiver.</param>
+    /// <param name="before">Null if nothing is known, as after an upgrade. The route is then taken as complete.</param>
+    private ImmutableArray<string> Compare((Route Route, string[][] Others)[] routes, ImmutableArray<string>? before)
+    {
+        SortedSet<string> read = new(StringComparer.Ordinal);
+        HashSet<string> incomplete = new(StringComparer.Ordinal);
+        foreach ((Route route, string[][] others) in routes)
+        {
+            foreach (ChangeTable table in _tables)
+            {
+                Gaps.AddRange(MappingGaps.Of(route.Row, table));
+                foreach (MemberBinding binding in MappingPlan.Inspect(route.Row, table, out _)?.Bindings ?? [])
+                {
+                    string name = Names.Normalize(binding.Name);
+                    if (IsRead(table, binding, route, others, before))
+                    {
+                        read.Add(name);
+                    }
+                    else
+                    {
+                        incomplete.Add(name);
+                    }
+                }
+            }
+        }
+
+        // A name that some tables still lack is compared again when they all have it.
+        read.ExceptWith(incomplete);
+        foreach (ChangeTable table in before is null ? [] : _tables)
+        {
+            HashSet<int> sent = [.. before!.Value.Select(table.Resolve)];
+            Lacking.AddRange(
+                from name in read
+                let column = table.Resolve(name)
+                let isReused = _reused[table.Id].Contains(name, StringComparer.Ordinal)
+                where column >= 0 && (isReused || !sent.Contains(column))
+                select (table.Id, table.Columns[column].Name));
+        }
+
+        return [.. read];
+    }
+
+    private bool IsRead(
+        ChangeTable table, MemberBinding binding, Route route, string[][] others, ImmutableArray<string>? before)
+    {
+        if (binding.IsFilled)
+        {
+            // Labels have no members of owned types.
+            return binding.Type.Type != route.Row
+                || Array.TrueForAll(others, names => names.Select(table.Resolve).Contains(binding.Column));
+        }
+
+        // The feed waits at the rows that lack it, so the route misses nothing.
+        string name = Names.Normalize(binding.Name);
+        bool isLost = before?.Contains(name, StringComparer.Ordinal) is true;
+        if (isLost)
+        {
+            _former.Lose(name);
+        }
+
+        return isLost;
+    }
+}

@@ -1,0 +1,107 @@
+using System.Text.Json.Serialization;
+using ActorOrchestrator.ChangeCapture.Mapping;
+
+namespace ActorOrchestrator.ChangeCapture.Handlers;
+
+/// <summary>What a stored change says of its table: all that the mapping depends on. Pure.</summary>
+/// <param name="V">The format.</param>
+/// <param name="Schema">The database.</param>
+/// <param name="Table">Its name.</param>
+/// <param name="Columns">Only those that a version reads, since others may be large or confidential.</param>
+internal sealed record StoredTable(int V, string Schema, string Table, StoredColumn[] Columns)
+{
+    private const int Format = 1;
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ValueConventions Conventions { get; init; }
+
+    /// <summary>The normalized names that were asked for, and had no column. Null for none.</summary>
+    public string[]? Absent { get; init; }
+
+    /// <summary>Those of them that once had a column. Null for none.</summary>
+    public string[]? Lost { get; init; }
+
+    public static StoredTable Of(ChangeTable table, MappingPlan plan, int[] columns)
+    {
+        string[] absent =
+        [
+            .. plan.Bindings.Where(binding => !binding.IsFilled).Select(binding => Names.Normalize(binding.Name))
+                .Union(table.NamesOfOtherVersions.Where(name => table.Resolve(name) < 0), StringComparer.Ordinal),
+        ];
+        return new StoredTable(Format, table.Schema, table.Name, [.. columns.Select(ColumnAt)])
+        {
+            Conventions = table.Conventions,
+            Absent = OrNull(absent),
+            Lost = OrNull(absent.Intersect(table.LostNames, StringComparer.Ordinal)),
+        };
+
+        StoredColumn ColumnAt(int at) => new(table.Columns[at].Name, table.Columns[at].Kind)
+        {
+            Aliases = OrNull(table.Aliases.Where(alias => alias.Column == at).Select(alias => alias.Name)),
+            IsUuid = table.IsUuid(at),
+            BecomesRequired = table.LaterRequired.Contains(at),
+        };
+    }
+
+    /// <summary>The table that the receiver's type is mapped from.</summary>
+    /// <exception cref="FormatException">A member would get a default, although the row may have had its value.
+    /// </exception>
+    public ChangeTable For(Type type)
+    {
+        if (V is not Format)
+        {
+            throw new FormatException("A newer release has stored the change.");
+        }
+
+        var table = new ChangeTable(Schema, Table, [.. Columns.Select(one => new ChangeColumn(one.Name, one.Kind))], [])
+        {
+            Conventions = Conventions,
+            Aliases =
+                [.. Columns.SelectMany((one, at) => (one.Aliases ?? []).Select(name => new ColumnAlias(name, at)))],
+            LostNames = [.. Lost ?? []],
+            UuidColumns = IndexesOf(column => column.IsUuid),
+            LaterRequired = IndexesOf(column => column.BecomesRequired),
+        };
+        RequireNoRename(type, table);
+        return table;
+    }
+
+    private static string[]? OrNull(IEnumerable<string> names) => names.ToArray() is [_, ..] some ? some : null;
+
+    private ImmutableArray<int> IndexesOf(Func<StoredColumn, bool> holds) =>
+        [.. Enumerable.Range(0, Columns.Length).Where(at => holds(Columns[at]))];
+
+    /// <summary>A change that was stored before a migration cannot know the new name of its column.</summary>
+    private void RequireNoRename(Type type, ChangeTable table)
+    {
+        if (MappingPlan.Inspect(type, table, out _) is not { } plan)
+        {
+            return;
+        }
+
+        MemberBinding? unknown = plan.Bindings.FirstOrDefault(binding =>
+            binding is { IsFilled: false, Member.HasDefaultAttribute: false }
+            && !(Absent ?? []).Contains(Names.Normalize(binding.Name), StringComparer.Ordinal));
+        string[] unread = [.. Columns.Where((_, at) => !plan.UsedColumns.Contains(at)).Select(column => column.Name)];
+        if (unknown is not null && unread is not [])
+        {
+            throw new FormatException(
+                $"The stored change has no column {unknown.Name} for {unknown}, which may be the new name of "
+                + $"{string.Join(" or ", unread)}. Give the member a [DefaultValue] until the inbox is empty, and then "
+                + $"send a snapshot of {table}.");
+        }
+    }
+}
+
+/// <summary>A column of a <see cref="StoredTable"/>.</summary>
+internal sealed record StoredColumn(string Name, ColumnKind Kind)
+{
+    /// <summary>Null for none.</summary>
+    public string[]? Aliases { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUuid { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool BecomesRequired { get; init; }
+}

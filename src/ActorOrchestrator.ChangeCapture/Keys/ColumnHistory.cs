@@ -1,0 +1,33 @@
+namespace ActorOrchestrator.ChangeCapture.Keys;
+
+/// <summary>What a feed with typed routes remembers of the columns of its tables (decision 0068). It describes the
+/// end of the binlog as it was at the last review, not the checkpoint.</summary>
+internal sealed record ColumnHistory
+{
+    /// <summary>The id of the last statement that it includes; null if that is behind the checkpoint.</summary>
+    public long? Statement { get; init; }
+
+    public ImmutableArray<RoutedTables> Tables { get; init; } = [];
+
+    /// <summary>The former names of renamed tables, until the checkpoint has passed their renames.</summary>
+    public ImmutableArray<string> Renamed { get; init; } = [];
+
+    /// <summary>How often a review has asked for a snapshot.</summary>
+    public int Snapshots { get; init; }
+}
+
+/// <summary>The tables of one rule. They share an entry, so that it does not grow with their number.</summary>
+internal sealed record RoutedTables(string Rule)
+{
+    /// <summary>Oldest first.</summary>
+    public ImmutableArray<FormerName> Former { get; init; } = [];
+
+    /// <summary>By the receiver of a route, the normalized names whose values it has got for all rows. Null until a
+    /// table exists.</summary>
+    public ImmutableSortedDictionary<string, ImmutableArray<string>>? Read { get; init; }
+}
+
+/// <summary>A name that has left its column.</summary>
+/// <param name="Name">Normalized.</param>
+/// <param name="Column">The column's present name, normalized; null if it is gone.</param>
+internal sealed record FormerName(string Name, string? Column = null);
