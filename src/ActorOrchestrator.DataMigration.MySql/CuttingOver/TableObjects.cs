@@ -102,7 +102,7 @@ internal static class TableObjects
                 Problem = (one.Why, isCommon) switch
                 {
                     ({ } why, _) => $"{why[..why.LastIndexOf(". ", StringComparison.Ordinal)]}.",
-                    (_, false) => "Not all shards have it.",
+                    (_, false) => "Not all shards have it, or their sources exclude its parent.",
                     _ when table.Target.Server.Traits.WhyNoForeignKeys is { } reason =>
                         $"The target does not enforce foreign keys: {reason}.",
                     _ => null,

@@ -52,8 +52,13 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             }
 
             ProtectMeta(step);
-            if (context.Config.ShardMode is not ShardMode.None && step.ForeignKeyNames().ToArray() is [_, ..] keys)
+            string[] keys = context.Config.ShardMode is ShardMode.None ? [] : [.. step.ForeignKeyNames()];
+
+            // Another source must not take a name between its release here and its use.
+            string keysLock = $"'ao:{SqlText.Digest("foreign keys", step.Target.Schema.ToUpperInvariant())}'";
+            if (keys is not [])
             {
+                await LockAsync(session, step.Target, keysLock, stop).ConfigureAwait(false);
                 await TakeKeyNamesAsync(session, step.Target, keys, batch.Follows, stop).ConfigureAwait(false);
             }
 
@@ -72,7 +77,7 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                     + $"{ShellWord.Of(context.Config.Task)}, and alter the table in the target.";
             }
 
-            await session.ExecuteAsync($"DO RELEASE_LOCK({name})", stop).ConfigureAwait(false);
+            await session.ExecuteAsync($"DO RELEASE_LOCK({name}),RELEASE_LOCK({keysLock})", stop).ConfigureAwait(false);
             closing.Add(_log.CloseSql(id));
         }
 

@@ -68,9 +68,8 @@ internal static class OptimistLocks
             {
                 ConflictStage.SkipAndWaitForRedirect =>
                     "Wait: it resolves when the other tables have made the same change.",
-                ConflictStage.Error => "Wait for the other tables, or copy the merged table again: ao task copy "
+                _ => "Make the tables agree. If it still waits then, copy the merged table again: ao task copy "
                     + $"{common.Id.Task} {ShellWord.Of(common.Id.Target)}. An unlock can leave wrong values.",
-                _ => "",
             },
             Suggestion = $"ao dm lock unlock {ShellWord.Of($"{common.Id}")} -s {ShellWord.Of(table.Source)} "
                 + $"-t {ShellWord.Of(new TableName(table.Schema, table.Table))} --action exec",
