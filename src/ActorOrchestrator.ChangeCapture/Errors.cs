@@ -156,7 +156,7 @@ internal static class Errors
             "AO-CAP-8130",
             "A member of a row's type is not filled.",
             "Its table has no column of its name, or the member has no setter. It keeps its default.",
-            "Name its column with [Column], or exclude it with [NotMapped]. A flat record avoids both."),
+            "Name its column with [Column], or use a flat record without that member."),
         new(
             "AO-CAP-8131",
             "The application lacks the existing values of a column.",
@@ -164,9 +164,9 @@ internal static class Errors
             "Run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8132",
-            "A feed waits at the rename of one of its tables.",
-            "The code declares only the old name, so the application would miss the table's further changes.",
-            "Deploy a version that declares the new name, and calls RemoveTable for the old one."),
+            "A feed waits because its code and the database have different names for a table.",
+            "Only one of them has the new name, so the application would miss the table's changes.",
+            "Run the migration, and deploy a version that declares the new name and calls RemoveTable for the old one."),
         new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",

@@ -97,12 +97,12 @@ internal sealed class HandlerBatch(
     private Task TruncateAsync(Change change)
     {
         HandlerRoute[] handlers = [.. HandlersOf(change).Where(route => route.TakesTruncates)];
-        if (handlers is [])
+        if (RoutesOf(change).FirstOrDefault(route => !route.TakesTruncates) is { } unaware)
         {
             var note = new Finding(
                 "AO-CAP-8121",
-                $"{change.Table} was truncated, dropped or renamed, and no handler of it implements OnTruncateAsync. "
-                + "No deletes were sent: remove its rows in the application.");
+                $"{change.Table} was truncated, dropped or renamed. {unaware.Name} has no OnTruncateAsync, and gets "
+                + "no deletes: remove the rows in the application.");
             feed.Note(NoteList.Dated(note, change.Origin.Time));
         }
 

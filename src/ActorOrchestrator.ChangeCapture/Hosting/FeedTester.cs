@@ -37,7 +37,7 @@ public sealed class FeedTester
     /// <param name="connectionString">In MySqlConnector's format. The server needs no binlog.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>A sentence for each missing table, each member that would not be filled, and each member that cannot
-    /// take the NULL of its column. Empty if all fit.</returns>
+    /// take the type or the NULL of its column. Empty if all fit.</returns>
     /// <exception cref="ArgumentException">The connection string is invalid.</exception>
     /// <exception cref="FeedException">The server cannot be read.</exception>
     public async Task<ImmutableArray<string>> CheckSchemaAsync(
@@ -51,7 +51,8 @@ public sealed class FeedTester
 
         IEnumerable<string> ProblemsOf(Route route) =>
             tables.Where(table => route.Tables.Matches(table.Id)).ToArray() is [_, ..] own
-                ? own.SelectMany(table => MappingGaps.Of(route.Row, table).Concat(MappingGaps.AtNull(route.Row, table)))
+                ? own.SelectMany(table => MappingGaps.Of(route.Row, table).Concat(MappingGaps.AtNull(route.Row, table))
+                    .Concat(MappingGaps.AtAnyValue(route.Row, table)))
                 : [$"No table matches {route.Tables}."];
     }
 

@@ -31,4 +31,43 @@ internal static class MappingGaps
         from binding in MappingPlan.Inspect(type, table, out _)?.Bindings ?? []
         where binding.Type.Type == type && !binding.Member.AllowsNull && table.NullableColumns.Contains(binding.Column)
         select $"{binding} is not nullable, but {table}.{table.Columns[binding.Column].Name} is.";
+
+    /// <summary>The members whose type no value of their column converts to. Text may convert to anything.</summary>
+    public static IEnumerable<string> AtAnyValue(Type type, ChangeTable table)
+    {
+        var sample = new ChangeRow(table, [.. table.Columns.Select(column => SampleOf(column.Kind))]);
+        return from binding in MappingPlan.Inspect(type, table, out _)?.Bindings ?? []
+               where binding.IsFilled && sample[binding.Column] is not null && !Converts(binding, sample)
+               let column = table.Columns[binding.Column]
+               select $"{binding} cannot be read from {table}.{column.Name} ({column.Kind}).";
+    }
+
+    private static object? SampleOf(ColumnKind kind) => kind switch
+    {
+        ColumnKind.Text => null,
+        ColumnKind.Integer => 1L,
+        ColumnKind.Bits => 1UL,
+        ColumnKind.Float => 1f,
+        ColumnKind.Double => 1d,
+        ColumnKind.Decimal => "1",
+        ColumnKind.Date => DateOnly.FromDateTime(DateTime.UnixEpoch),
+        ColumnKind.Time => TimeSpan.Zero,
+        ColumnKind.DateTime => DateTime.UnixEpoch,
+        ColumnKind.Timestamp => DateTimeOffset.UnixEpoch,
+        _ => new byte[BinaryGuid.Length],
+    };
+
+    private static bool Converts(MemberBinding binding, ChangeRow sample)
+    {
+        try
+        {
+            binding.Member.Reader.Read(sample, binding.Column);
+            return true;
+        }
+        catch (Exception failure) when (failure is InvalidCastException or FormatException or OverflowException)
+        {
+            // The other failures depend on the value.
+            return failure is not InvalidCastException;
+        }
+    }
 }

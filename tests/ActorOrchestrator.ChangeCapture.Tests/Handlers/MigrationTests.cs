@@ -122,6 +122,18 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
+    public async Task A_version_that_is_ahead_of_the_rename_of_a_table_waits_for_it_and_loses_no_delete()
+    {
+        await (await StartedAsync<Noted>()).DisposeAsync();
+        await using App next = await StartAsync(feed => feed.RemoveTable("a").Handle<Noted, Handler<Noted>>("b"));
+        await next.ReasonAsync("replaces s.a with s.b, which does not exist");
+
+        await SqlAsync("DELETE FROM a; RENAME TABLE a TO b");
+
+        await next.CalledAsync("Delete 1 fragile");
+    }
+
+    [Fact]
     public async Task A_table_that_is_rotated_under_its_name_does_not_hold_up_the_feed()
     {
         await using App app = await StartedAsync<Noted>();
@@ -129,6 +141,23 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
         await SqlAsync("CREATE TABLE n LIKE a; RENAME TABLE a TO old, n TO a; INSERT a VALUES (2, 'b', 0)");
 
         await app.CalledAsync("Insert 2 b");
+    }
+
+    [Theory]
+    [InlineData("ALTER TABLE a MODIFY level TINYINT", "s.a.level was redefined")]
+    [InlineData("ALTER TABLE a DROP level, ADD level INT DEFAULT 6", "the former actors keep their rows")]
+    [InlineData("TRUNCATE a", "entities \"levels\" has no OnTruncateAsync")]
+    public async Task The_status_names_what_a_statement_may_have_left_in_actors(string statement, string note)
+    {
+        await using App app = await App.StartAsync(
+            o => o.AddMySqlFeed("app", ConnectionString, feed => feed
+                .Handle<Row, Recorder>("a").RouteToEntities("a", "levels", (Leveled row) => $"{row.Level}")),
+            _store, o => o.AddEntityClient<int>("levels"));
+        await app.CalledAsync("end s.a");
+
+        await SqlAsync(statement);
+
+        await app.UntilAsync(feed => HasNote(feed, note));
     }
 
     [Fact]
@@ -139,7 +168,8 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
         Assert.Equal(
             [
                 "Entity.ShipTo has no column ShipTo in s.a.", "Entity.Note has no setter for s.a.note.",
-                "Entity.Level is not nullable, but s.a.level is.", "No table matches s.b.",
+                "Entity.Level is not nullable, but s.a.level is.", "Entity.Id cannot be read from s.a.id (Integer).",
+                "No table matches s.b.",
             ],
             (await app.Tester.CheckSchemaAsync(ConnectionString)).AsEnumerable());
     }
@@ -192,7 +222,7 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
 
     private sealed class Entity
     {
-        public int Id { get; set; }
+        public Guid Id { get; set; }
 
         public int Level { get; set; }
 

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.Testing;
 

@@ -12,6 +12,7 @@ internal sealed class ColumnReview
     private readonly FormerNames _former;
     private readonly ChangeTable[] _tables;
     private readonly ILookup<QualifiedName, string> _reused;
+    private readonly ILookup<QualifiedName, string> _converted;
 
     /// <param name="rule">Of the routes.</param>
     /// <param name="known">Null for a rule that is new, whose tables get their first snapshot anyway.</param>
@@ -19,7 +20,7 @@ internal sealed class ColumnReview
     /// <param name="present">The tables of the feed, after those statements.</param>
     /// <param name="routes">Each with the names that the other versions of it read.</param>
     public ColumnReview(
-        TableRule rule, RoutedTables? known, IEnumerable<ColumnEdits> statements, IEnumerable<ChangeTable> present,
+        TableRule rule, RoutedTables? known, ColumnEdits[] statements, IEnumerable<ChangeTable> present,
         IEnumerable<(Route Route, string[][] Others)> routes)
     {
         _former = new FormerNames(known?.Former ?? []);
@@ -27,6 +28,11 @@ internal sealed class ColumnReview
             from edits in statements
             from table in edits.Tables.Where(rule.Matches).TakeLast(1)
             from name in _former.Follow(edits, rule.IsOneTable)
+            select (table, name)).ToLookup(one => one.table, one => one.name);
+        _converted = (
+            from edits in statements
+            from table in edits.Tables.Where(rule.Matches)
+            from name in edits.Conversions
             select (table, name)).ToLookup(one => one.table, one => one.name);
         FormerName[] former = [.. _former.All];
         _tables =
@@ -55,6 +61,9 @@ internal sealed class ColumnReview
     /// <summary>See <see cref="MappingGaps"/>.</summary>
     public List<string> Gaps { get; } = [];
 
+    /// <summary>A sentence for each way in which the statements may have changed what a route has got.</summary>
+    public List<string> Doubts { get; } = [];
+
     /// <param name="routes">Those of one receiver.</param>
     /// <param name="before">Null if nothing is known, as after an upgrade. The route is then taken as complete.</param>
     private ImmutableArray<string> Compare((Route Route, string[][] Others)[] routes, ImmutableArray<string>? before)
@@ -69,6 +78,11 @@ internal sealed class ColumnReview
                 foreach (MemberBinding binding in MappingPlan.Inspect(route.Row, table, out _)?.Bindings ?? [])
                 {
                     string name = Names.Normalize(binding.Name);
+                    if (binding.IsFilled && before?.Contains(name, StringComparer.Ordinal) is true)
+                    {
+                        AddDoubts(route, table, binding);
+                    }
+
                     if (IsRead(table, binding, route, others, before))
                     {
                         read.Add(name);
@@ -95,6 +109,20 @@ internal sealed class ColumnReview
         }
 
         return [.. read];
+    }
+
+    private void AddDoubts(Route route, ChangeTable table, MemberBinding binding)
+    {
+        string column = $"{table}.{table.Columns[binding.Column].Name}";
+        if (_converted[table.Id].Select(table.Resolve).Contains(binding.Column))
+        {
+            Doubts.Add($"{column} was redefined. If that has rounded its values, send a snapshot of {table}.");
+        }
+
+        if (route is ActorRoute && _reused[table.Id].Contains(Names.Normalize(binding.Name), StringComparer.Ordinal))
+        {
+            Doubts.Add($"{column} is another column now. If it chooses the actor, the former actors keep their rows.");
+        }
     }
 
     private bool IsRead(

@@ -32,6 +32,7 @@ internal sealed class SchemaReview
     /// <param name="history">Null before the first review.</param>
     /// <param name="schema">From the checkpoint on.</param>
     /// <param name="actorLabels">See <see cref="ActorVersions"/>.</param>
+    /// <exception cref="FeedException">AO-CAP-8132: the feed has to wait for a migration.</exception>
     public SchemaReview(
         FeedSpec spec, ImmutableArray<Route> routes, ColumnHistory? history, SchemaBacklog schema,
         ImmutableArray<string> actorLabels)
@@ -45,6 +46,8 @@ internal sealed class SchemaReview
         TableRule[] sent = [.. history.Tables.Select(one => one.Rule).Concat(history.Renamed).Select(TableRule.Parse)];
         _renamed = new RenamedTables(
             _backlog, spec.Filter, name => Array.Exists(sent, rule => rule.IsOneTable && rule.Matches(name)));
+
+        RequireNoPendingRename(history, schema.Tables);
 
         ColumnEdits[] news = _backlog[(Array.FindIndex(_backlog, one => one.Statement.Id == history.Statement) + 1)..];
         var columnRules = new ColumnRules(spec);
@@ -81,7 +84,13 @@ internal sealed class SchemaReview
                 yield return new Finding(
                     GapCode,
                     $"{string.Join(' ', gaps.Take(Limits.Notes))}{more} Name a member's column with [Column], or "
-                    + "exclude the member with [NotMapped].");
+                    + "use a record without that member.");
+            }
+
+            foreach (string doubt in _rules.SelectMany(rule => rule.Doubts).Distinct(StringComparer.Ordinal)
+                .Take(Limits.Notes))
+            {
+                yield return new Finding("AO-CAP-8127", doubt);
             }
 
             if (!_spec.HasSnapshot && Lacking.Any())
@@ -182,6 +191,27 @@ internal sealed class SchemaReview
     {
         ImmutableArray<ColumnNeed> needs = rules.NeedsOf(table);
         return table.Only([.. Enumerable.Range(0, needs.Length).Where(at => needs[at] is not ColumnNeed.Nothing)]);
+    }
+
+    /// <summary>A version that replaces a table with one that does not exist may be ahead of a rename. The deletes
+    /// until then would be lost.</summary>
+    private void RequireNoPendingRename(ColumnHistory history, ChangeTable[] present)
+    {
+        string[] before = [.. history.Tables.Select(one => one.Rule)];
+        string? removed = before.Except(_routes.Select(route => $"{route.Tables}"), StringComparer.OrdinalIgnoreCase)
+            .FirstOrDefault();
+        TableRule? missing = _routes.Select(route => route.Tables).FirstOrDefault(rule =>
+            rule.IsOneTable && !before.Contains($"{rule}", StringComparer.OrdinalIgnoreCase)
+            && !Array.Exists(present, table => rule.Matches(table.Id))
+            && !_backlog.Any(edits => edits.Statement.Names.Any(rule.Matches)));
+        if (removed is not null && missing is not null)
+        {
+            throw new FeedException(
+                "AO-CAP-8132",
+                $"This version replaces {removed} with {missing}, which does not exist. The feed waits for the "
+                + "migration that renames or creates it.",
+                isFinal: false);
+        }
     }
 
     private string[][] OthersOf(Route route) => ActorVersions.OthersOf(_spec.Name, route, _actorLabels);

@@ -88,8 +88,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
         bool isRename = !table.Equals(_table, StringComparison.Ordinal);
         var next = new ServiceVersion(table, columns, isRename ? _table : null);
 
-        // Code that has removed a table before its rename is told that it misses the changes in between.
-        switch (_random.Next(isRename ? 2 : 3))
+        switch (_random.Next(3))
         {
             case 0:
                 await MigrateAsync();
