@@ -87,8 +87,8 @@ public sealed class FeedClient
             name, null, (old, status) => FeedEdits.Snapshot(old, status.RequestDone, rules), cancellationToken);
     }
 
-    /// <summary>Takes a table out of a feed that is declared in code, so that a version without that table can run it,
-    /// as after a rollback. The table's changes are not sent until a version declares it again.</summary>
+    /// <summary>Lets a version without a table take over a feed that is declared in code, as after a rollback. It is
+    /// <see cref="FeedBuilder.RemoveTable"/> for a version that is already built.</summary>
     /// <param name="name">The feed.</param>
     /// <param name="table">As the feed's status names it, such as <c>shop.orders</c>.</param>
     /// <param name="cancellationToken">Cancels the call.</param>

@@ -45,7 +45,8 @@ internal static class FeedEdits
 
     public static FeedRecord? Apply(FeedRecord old, FeedRecord fresh) =>
         JsonElement.DeepEquals(old.Spec, fresh.Spec) ? null
-        : string.Equals(PrefixOf(old), PrefixOf(fresh), StringComparison.Ordinal) ? old with { Spec = fresh.Spec }
+        : string.Equals(PrefixOf(old), PrefixOf(fresh), StringComparison.Ordinal)
+            ? old with { Spec = fresh.Spec, Excluded = null }
         : throw Refused(
             "The feed's position would be meaningless with another source type or prefix. Remove the feed first.");
 
@@ -89,25 +90,14 @@ internal static class FeedEdits
     public static FeedRecord Exclude(FeedRecord old, string table)
     {
         string[] declared = FeedLabels.DeclaredTables(old);
-        string[] kept = [.. declared.Where(one => !one.Equals(table, StringComparison.OrdinalIgnoreCase))];
         if (declared is [])
         {
             throw Refused("The feed is not declared in code. Change the tables in its file, and apply that.");
         }
 
-        if (kept.Length == declared.Length)
-        {
-            throw Refused($"{table} is not among the tables of the feed: {string.Join(", ", declared)}.");
-        }
-
-        if (kept is [])
-        {
-            throw Refused($"{table} is the only table of the feed. Remove the feed instead.");
-        }
-
-        JsonObject spec = JsonObject.Create(old.Spec)!;
-        spec["tables"] = JsonSerializer.SerializeToNode(kept);
-        return old with { Spec = JsonSerializer.SerializeToElement(spec) };
+        return declared.Contains(table, StringComparer.OrdinalIgnoreCase)
+            ? old with { Excluded = [.. (old.Excluded ?? []).Union([table], StringComparer.OrdinalIgnoreCase)] }
+            : throw Refused($"{table} is not among the tables of the feed: {string.Join(", ", declared)}.");
     }
 
     private static FeedException Refused(string reason) => new("AO-CAP-8302", reason);

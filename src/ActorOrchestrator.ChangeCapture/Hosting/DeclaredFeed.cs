@@ -25,8 +25,8 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
     /// <summary>The tables whose changes would be lost if this version replaced the stored one.</summary>
     public string[] WouldDrop(FeedRecord stored) =>
     [
-        .. FeedLabels.DeclaredTables(stored)
-            .Except([.. builder.Tables, .. builder.RemovedTables], StringComparer.OrdinalIgnoreCase),
+        .. FeedLabels.DeclaredTables(stored).Except(
+            [.. builder.Tables, .. builder.RemovedTables, .. stored.Excluded ?? []], StringComparer.OrdinalIgnoreCase),
     ];
 
     // A capture sees a new definition before the leader has moved the feed away from it.

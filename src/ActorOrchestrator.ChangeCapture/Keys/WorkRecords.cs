@@ -15,6 +15,9 @@ internal sealed record FeedRecord : StoredRecord
 
     public bool Paused { get; init; }
 
+    /// <summary>The tables that an operator lets the next version drop; null for none.</summary>
+    public ImmutableArray<string>? Excluded { get; init; }
+
     /// <summary>In the order of their numbers. Those that the status has seen are dropped by the next command.
     /// </summary>
     public ImmutableArray<FeedRequest> Requests { get; init; } = [];

@@ -183,8 +183,8 @@ internal sealed class MappingPlan
                 string hint = meant is null ? "" : $" Did you mean {meant}?";
                 throw new KeyNotFoundException(
                     $"{_table} has no column {name} for {Names.Of(_type.Type)}.{member.Name}.{hint} Name the column "
-                    + "with [Column], or exclude the member with [NotMapped]. If the row is older than the column, "
-                    + "give the member a [DefaultValue].");
+                    + "with [Column], exclude the member with [NotMapped], or run the migration that adds the column. "
+                    + "If the row is older than the column, give the member a [DefaultValue].");
             }
         }
     }

@@ -158,7 +158,6 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
 
         await app.CalledAsync("Insert s.a 2");
         await app.UntilAsync(feed => feed.Notes.Any(note => note.Contains("s.b", StringComparison.Ordinal)));
-        await Assert.ThrowsAsync<FeedException>(() => app.Feeds.ExcludeAsync("app", "s.a"));
     }
 
     [Fact]

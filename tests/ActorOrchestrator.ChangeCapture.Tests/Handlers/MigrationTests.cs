@@ -134,6 +134,34 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
+    public async Task A_version_that_is_one_rename_behind_still_gets_the_deletes_before_its_own()
+    {
+        await (await StartedAsync<Noted>()).DisposeAsync();
+        await SqlAsync("DELETE FROM a; RENAME TABLE a TO b; RENAME TABLE b TO c");
+
+        await using App next = await StartAsync(feed => feed.RemoveTable("a").Handle<Noted, Handler<Noted>>("b"));
+
+        await next.CalledAsync("Delete 1 fragile");
+        await next.ReasonAsync("s.b was renamed to s.c");
+    }
+
+    [Fact]
+    public async Task A_rollback_of_the_rename_of_the_only_table_loses_no_delete()
+    {
+        await SqlAsync("RENAME TABLE a TO b");
+        await using (App next = await StartAsync(feed => feed.Handle<Noted, Handler<Noted>>("b")))
+        {
+            await next.UntilAsync(feed => feed is { Changes: > 0, Snapshot: null });
+        }
+
+        await SqlAsync("DELETE FROM b; RENAME TABLE b TO a");
+        await using App old = await StartAsync<Noted>();
+        await old.Feeds.ExcludeAsync("app", "s.b");
+
+        await old.CalledAsync("Delete 1 fragile");
+    }
+
+    [Fact]
     public async Task A_table_that_is_rotated_under_its_name_does_not_hold_up_the_feed()
     {
         await using App app = await StartedAsync<Noted>();

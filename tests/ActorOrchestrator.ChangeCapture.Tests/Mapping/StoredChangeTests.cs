@@ -71,7 +71,7 @@ public sealed class StoredChangeTests
             LaterRequired = [13],
         };
         var row = new ChangeRow(cells, table);
-        var change = new Change(ChangeKind.Update, table, row, row, new ChangeOrigin(9, moment)) { Number = 3 };
+        var change = new Change(ChangeKind.Update, table, row, row, new ChangeOrigin(9, default)) { Number = 3 };
 
         Change<Values> delivered = new ChangeCodec<Values>().Read(Store<Values>(change));
 

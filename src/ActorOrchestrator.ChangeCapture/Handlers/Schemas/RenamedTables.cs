@@ -81,7 +81,7 @@ internal sealed class RenamedTables
 
     private static ChangeRow? In(ChangeTable table, ChangeRow? row) => row is null ? null : new(row.Cells, table);
 
-    /// <returns>Null unless the table ends under a declared name, which no other table has had meanwhile.</returns>
+    /// <returns>Null unless the table gets a declared name, which no other table has had meanwhile.</returns>
     private Trail? FollowFrom(ReadOnlySpan<(long Id, DdlStatement Part)> steps)
     {
         var trail = new Trail([steps[0].Part.Table], []);
@@ -92,7 +92,7 @@ internal sealed class RenamedTables
             {
                 if (takenByOthers.Contains(rename.To))
                 {
-                    return null;
+                    break;
                 }
 
                 trail.Names.Add(rename.To);
@@ -108,10 +108,10 @@ internal sealed class RenamedTables
             }
         }
 
-        // A declared name that the table only passes through, or leaves for good, has its own route.
-        QualifiedName last = trail.Names[^1];
-        bool hasOneRoute = trail.Names.TrueForAll(name => name == last || !_declared.Passes(name));
-        return hasOneRoute && _declared.Passes(last) ? trail : null;
+        // Renames after the last declared name are for a later version. Another declared name has its own route.
+        int last = trail.Names.FindLastIndex(_declared.Passes);
+        bool hasOneRoute = trail.Names.TrueForAll(name => !_declared.Passes(name) || name == trail.Names[last]);
+        return last > 0 && hasOneRoute ? new Trail(trail.Names[..(last + 1)], trail.Statements[..last]) : null;
     }
 
     private ChangeTable Relabel(ChangeTable table)

@@ -183,7 +183,7 @@ internal sealed class FeedExclude : FeedCommand
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.ExcludeAsync(feed, arguments.GetRequiredValue(_table), stop);
-        return "continues without the table, until a running process declares it.";
+        return "continues without the table as soon as no running process declares it.";
     }
 }
 
