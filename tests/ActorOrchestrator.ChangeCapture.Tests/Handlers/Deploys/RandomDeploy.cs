@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorOrchestrator.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,7 +19,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
     private readonly Random _random;
     private readonly TestHosts _hosts;
     private readonly ReadModel _model = new();
-    private readonly List<string> _log = [];
+    private readonly ConcurrentQueue<string> _log = [];
     private readonly Dictionary<string, ServiceVersion> _running = new(StringComparer.Ordinal);
 
     // The number of each column, by its present name.
@@ -29,9 +30,10 @@ internal sealed class RandomDeploy : IAsyncDisposable
 
     private RandomDeploy(LocalServer server, int seed)
     {
-        (_server, _database, _random) = (server, $"deploy{seed}", new Random(seed));
+        (_server, _database, _random) = (server, $"deploy{Guid.NewGuid():N}", new Random(seed));
         _hosts = new TestHosts(services => _starting.AddTo(
-            services.AddSingleton(_model), _hosts!.Etcd, $"{server.ConnectionString};Database={_database}"));
+            services.AddSingleton(_model).AddSingleton(_log), _hosts!.Etcd,
+            $"{server.ConnectionString};Database={_database}"));
     }
 
     private FeedClient Feeds => new(_hosts.Etcd);
@@ -184,7 +186,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
     private async Task StartAsync(ServiceVersion version)
     {
         string name = $"h{++_counter}";
-        _log.Add($"-- starts {name}: {version}");
+        _log.Enqueue($"-- starts {name}: {version}");
         _running[name] = _starting = version;
         await _hosts.StartAsync(name);
         await RealTime.UntilAsync(async () => !(await Feeds.ListAsync()).IsEmpty);
@@ -194,7 +196,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
     {
         foreach (string name in names)
         {
-            _log.Add($"-- stops {name}");
+            _log.Enqueue($"-- stops {name}");
             _running.Remove(name);
             await _hosts.StopAsync(_hosts[name]);
         }
@@ -208,7 +210,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
         if (choice is 0 && _running.Count > 0)
         {
             (string name, ServiceVersion version) = _running.ElementAt(_random.Next(_running.Count));
-            _log.Add($"-- kills {name}");
+            _log.Enqueue($"-- kills {name}");
             _running.Remove(name);
             await _hosts.KillAsync(_hosts[name]);
             await StartAsync(version);
@@ -240,7 +242,7 @@ internal sealed class RandomDeploy : IAsyncDisposable
 
     private Task SqlAsync(string sql)
     {
-        _log.Add(sql);
+        _log.Enqueue(sql);
         return _server.ExecuteAsync($"USE {_database}; {sql}");
     }
 

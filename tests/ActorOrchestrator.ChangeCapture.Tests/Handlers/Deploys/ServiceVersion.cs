@@ -76,8 +76,12 @@ internal sealed record ServiceVersion(string Table, string[] Columns, string? Re
     private sealed class Owner<T> : EntityActor<ReadModel>
         where T : RowBase
     {
-        public Owner()
-            : base(new ReadModel()) => Command<Change<T>>(change => Apply(State, change));
+        public Owner(ConcurrentQueue<string> log)
+            : base(new ReadModel()) => Command<Change<T>>(change =>
+        {
+            log.Enqueue($"   entity {Id} gets {change.Kind} {change.Row.Id} of {change.Table} at {change.Ts}");
+            Apply(State, change);
+        });
     }
 }
 
