@@ -77,9 +77,27 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
     /// <inheritdoc cref="IChangeSource.ReadSchemaAsync"/>
     public async Task<SchemaBacklog> ReadSchemaAsync(BinlogCheckpoint place, CancellationToken stop)
     {
-        LoggedDdl[] alters = await StatementsAsync(place, stop)
-            .Where(ddl => ddl.Names.Any(name => filter.Passes(name with { Table = "" })))
-            .Take(Limits.ReplacedDefinitions).ToArrayAsync(stop).ConfigureAwait(false);
+        // The tables must not show a rename that the statements lack, so they are read until none follows them. While
+        // statements keep coming, the feed reviews the tables again when it gets to the next one.
+        List<LoggedDdl> alters = [];
+        ChangeTable[]? tables = null;
+        for (int attempt = 0; attempt < Limits.ViewAttempts; attempt++)
+        {
+            BinlogCheckpoint end = await LogPlaces.EndAsync(server, new(null, null), stop).ConfigureAwait(false);
+            LoggedDdl[] found = await StatementsAsync(place, stop)
+                .Where(ddl => ddl.Names.Any(name => filter.Passes(name with { Table = "" })))
+                .ExceptBy(alters.Select(ddl => ddl.Id).ToAsyncEnumerable(), ddl => ddl.Id)
+                .Take(Limits.ReplacedDefinitions - alters.Count).ToArrayAsync(stop).ConfigureAwait(false);
+            if (tables is not null && found is [])
+            {
+                break;
+            }
+
+            alters.AddRange(found);
+            tables = await ReadColumnsAsync(stop).ConfigureAwait(false);
+            place = end;
+        }
+
         foreach (LoggedDdl ddl in alters.Where(ddl => ddl.TimeZone is not null))
         {
             string utc = string.Create(CultureInfo.InvariantCulture, $"'{ddl.Time.UtcDateTime:s}'");
@@ -89,8 +107,7 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
             ddl.UtcOffset = offset is "" ? null : TimeSpan.FromSeconds(int.Parse(offset, CultureInfo.InvariantCulture));
         }
 
-        // A statement in between only makes the tables newer, and the feed reviews them again when it gets there.
-        return new SchemaBacklog(alters, await ReadColumnsAsync(stop).ConfigureAwait(false));
+        return new SchemaBacklog([.. alters], tables!);
     }
 
     /// <summary>The tables of the feed, without their keys.</summary>
