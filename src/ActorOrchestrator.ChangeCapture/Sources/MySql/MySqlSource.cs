@@ -280,20 +280,20 @@ internal sealed class MySqlSource : IChangeSource
 
     private static BinlogOptions OptionsOf(
         MySqlSpec spec, (string Host, int Port) address, uint serverId, TimeProvider time) => new()
-    {
-        Host = address.Host,
-        Port = address.Port,
-        User = spec.User,
-        Password = spec.Password,
-        Tls = spec.Tls,
-        AllowPublicKeyRetrieval = spec.AllowsPublicKeyRetrieval,
-        ServerPublicKeyPem = spec.ServerPublicKeyPem,
-        ServerId = serverId,
-        ConnectTimeout = Limits.Connect,
+        {
+            Host = address.Host,
+            Port = address.Port,
+            User = spec.User,
+            Password = spec.Password,
+            Tls = spec.Tls,
+            AllowPublicKeyRetrieval = spec.AllowsPublicKeyRetrieval,
+            ServerPublicKeyPem = spec.ServerPublicKeyPem,
+            ServerId = serverId,
+            ConnectTimeout = Limits.Connect,
 
-        // The feed reconnects, so that it asks its session and tries its other hosts.
-        ReconnectsMax = 0,
-        AllowStatements = true,
-        Clock = time,
-    };
+            // The feed reconnects, so that it asks its session and tries its other hosts.
+            ReconnectsMax = 0,
+            AllowStatements = true,
+            Clock = time,
+        };
 }
