@@ -8,7 +8,9 @@ internal static class MergeJudge
     /// <summary>The target has every value of every shard. It has other rows only if the status names their table.
     /// </summary>
     /// <param name="isLevel">Whether all shards have the same definitions, which the target must have too.</param>
-    public static async Task AssertMergedAsync(this MergeCluster cluster, bool isLevel)
+    /// <param name="mayBeWider">Whether the target may lack an index or a NOT NULL, as after a shard has left an
+    /// optimistic lock (decision 0067).</param>
+    public static async Task AssertMergedAsync(this MergeCluster cluster, bool isLevel, bool mayBeWider = false)
     {
         Dictionary<string, Table> target = await ReadAsync(cluster.Servers.Target, cluster.Name);
         Dictionary<string, int> expected = new(StringComparer.Ordinal);
@@ -31,7 +33,7 @@ internal static class MergeJudge
         IEnumerable<string> left = picture.View.Snapshot.All(picture.View.Keys.ShardSources)
             .SelectMany(source => source.Value.Remains, (_, remains) => remains.Target.Table);
         IEnumerable<string> different = shards.Where(one => isLevel && !left.Contains(one.Name, StringComparer.Ordinal))
-            .Where(one => !one.Shard.Definition.Is(target.GetValueOrDefault(one.Name)?.Definition ?? ""))
+            .Where(one => !Fits(target.GetValueOrDefault(one.Name), one.Shard, mayBeWider))
             .Select(one => one.Name);
         foreach (string name in larger.Union(different, StringComparer.Ordinal))
         {
@@ -43,6 +45,25 @@ internal static class MergeJudge
                     + $"{expected.GetValueOrDefault(name)}.\ntarget: {target.GetValueOrDefault(name)?.Definition}\n"
                     + $"shards: {shards.Find(one => one.Name.Is(name)).Shard?.Definition}");
         }
+    }
+
+    private static bool Fits(Table? target, Table shard, bool mayBeWider)
+    {
+        if (target is null || !mayBeWider)
+        {
+            return shard.Definition.Is(target?.Definition ?? "");
+        }
+
+        HashSet<string> differing = new(PartsOf(shard), StringComparer.Ordinal);
+        differing.SymmetricExceptWith(PartsOf(target));
+
+        // The history's indexes are called i0, i1 and so on.
+        return differing.All(part =>
+            part is ['i', >= '0' and <= '9', ..] && !PartsOf(target).Contains(part, StringComparer.Ordinal));
+
+        static IEnumerable<string> PartsOf(Table table) => table.Definition.Split(", ").Select(part => part
+            .Replace(" NO ", " YES ", StringComparison.Ordinal)
+            .Replace(" YES NULL", " YES ", StringComparison.Ordinal));
     }
 
     private static void AssertHasValues(Table? target, Table shard, string name)

@@ -4,7 +4,7 @@ using ActorOrchestrator.DataMigration.MySql.Tests.Source;
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 
 /// <summary>Three shards run one random history at random distances, under a task whose hosts are killed.</summary>
-internal sealed class RandomMerge(MergeCluster cluster, Random random)
+internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOptimistic)
 {
     private const int HistoryLength = 16;
     private const int FirstVersion = 3;
@@ -30,7 +30,7 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random)
         string result = "";
         await MergeCluster.RunAsync(servers, random.Pick(Layouts), async cluster =>
         {
-            var run = new RandomMerge(cluster, random);
+            var run = new RandomMerge(cluster, random, mode is "optimistic");
             await run.PlayAsync($"shard-mode: {mode}\n{option}");
             result = $"{run._comparisons} comparisons, {run._repairs} orders of an operator";
         });
@@ -128,7 +128,7 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random)
         if (await cluster.TryCatchUpAsync(Glance))
         {
             cluster.Log.Add("-- has caught up");
-            await cluster.AssertMergedAsync(isLevel);
+            await cluster.AssertMergedAsync(isLevel, mayBeWider: isOptimistic);
             _comparisons++;
             _reached = _shards.Take(cluster.Shards.Count()).Min(shard => shard.Version);
             return true;
