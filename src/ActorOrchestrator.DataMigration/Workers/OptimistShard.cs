@@ -129,6 +129,13 @@ internal static class OptimistShard
             return [new DdlAnswer.Proceed(ddl.Position)];
         }
 
+        // Nor is a permission that has crossed the parking. Marked as done, it would never free the table.
+        if (now.Operation is { Value.Stage: ConflictStage.None or ConflictStage.Unlocked } permission
+            && permission.State.ModRevision != ddl.Operation && runner.Parked.ContainsKey(ddl.Table))
+        {
+            return [new DdlAnswer.Proceed(ddl.Position)];
+        }
+
         ShardTableId id = TableKeeping.IdOf(shard, ddl.Table);
         PatchGroup group = work.Working(shard, $"done/{ddl.Table}")
             .Mutate(work.Keys.OptimistOperations, id, old => Done(old, redirect: false));

@@ -119,6 +119,21 @@ public sealed class WorkerShardTests : WorkerPlay
     }
 
     [Fact]
+    public void A_permission_that_arrives_while_its_table_is_being_parked_frees_the_table()
+    {
+        ShardTableId id = new("t1", "s1", "shard_1", "t_1");
+        Serve(ShardMode.Optimistic);
+        Worker.Put(Keys.OptimistOperations, id, new OptimistOperation(Target, ConflictStage.None));
+        RunnerStatus parked = Sharded(new DdlWait("1:10", Target, Table) { Ddls = ["ALTER"], Operation = 1 });
+
+        Report(parked with { Parked = parked.Parked.Add(Table, "conflict") });
+        Settle();
+
+        Assert.False(Worker.Get(Keys.OptimistOperations, id).OrElse(null!).Done);
+        Assert.Contains(Order.Answers, answer => answer is DdlAnswer.Unpark);
+    }
+
+    [Fact]
     public void What_is_too_large_to_be_told_holds_the_subtask_with_a_reason()
     {
         Serve(ShardMode.Optimistic);
