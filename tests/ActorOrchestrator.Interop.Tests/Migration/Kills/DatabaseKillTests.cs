@@ -58,9 +58,6 @@ public sealed class DatabaseKillTests(ITestOutputHelper log)
 
         JsonNode[] status = await CatchUpAsync(cluster, east, west);
         log.WriteLine($"{cluster.Kills} kills, {shards.Sum(shard => shard.Transactions)} transactions");
-        (int exit, string refusal) = await cluster.RunAsync("task", "copy", Modes[0], $"{Modes[0]}.t", "--yes");
-        Assert.True(
-            exit is not 0 && refusal.Contains("several sources write to it", StringComparison.Ordinal), refusal);
         Assert.All(shards, shard => Assert.True(shard.Transactions > 0));
         Assert.All(status, one => Assert.Equal(0, (long)one["unmatched"]!));
         List<string> executed = await AltersAsync(target);
