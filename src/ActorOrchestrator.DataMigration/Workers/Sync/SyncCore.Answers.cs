@@ -214,7 +214,7 @@ internal sealed partial class SyncCore
         return step with { State = Settle(passed) };
     }
 
-    /// <summary>The DDL is behind the tables: they go on after it.</summary>
+    /// <summary>The DDL is behind the tables: they continue after it.</summary>
     private SyncStep Pass(
         SyncState state, DdlWait wait, TableName[] names, ImmutableArray<string> executed, bool isAlone)
     {
