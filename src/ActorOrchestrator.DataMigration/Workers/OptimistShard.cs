@@ -74,12 +74,19 @@ internal static class OptimistShard
             return [new DdlAnswer.Behind(ddl.Position)];
         }
 
+        long revision = operation.State.ModRevision;
         if (waits && ShardLeads.TryEndWait(work, shard, runner, ShardMode.Optimistic, _ => true) is { } answer)
         {
-            return [answer];
+            if (ShardLeads.LastChangeOfOthers(work, shard, ddl) < revision)
+            {
+                return [answer];
+            }
+
+            // Refusals are judged again one at a time, so the others may have passed because the conflict is over.
+            Tell(work, shard, ddl);
+            return [];
         }
 
-        long revision = operation.State.ModRevision;
         bool isStrict = work.Snapshot.ValueOf(work.Keys.Subtasks, new(shard.Source, shard.Task)) is { IsStrict: true };
         return operation.Value.Stage switch
         {

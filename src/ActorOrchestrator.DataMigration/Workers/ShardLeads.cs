@@ -39,6 +39,11 @@ internal static class ShardLeads
         WaiterOf(runner) is { Trail.Text: not null } waiter
         && VersionsOf(OthersOf(work, shard, runner.Ddl!, counts: _ => true)).Any(other => other.IsBehind(waiter));
 
+    /// <summary>The revision at which another member has last published its table.</summary>
+    public static long LastChangeOfOthers(WorkerTick work, ShardId shard, DdlWait ddl) =>
+        EntriesOfOthers(work, shard, ddl, counts: _ => true).Select(other => other.State.ModRevision)
+            .DefaultIfEmpty().Max();
+
     private static ShardVersion? WaiterOf(RunnerStatus runner) =>
         ShardVersion.TryRead(runner.Ddl!.Before, runner.Tables.GetValueOrDefault(runner.Ddl.Table)?.Trail);
 
@@ -48,9 +53,13 @@ internal static class ShardLeads
 
     private static IEnumerable<ShardTableRecord> OthersOf(
         WorkerTick work, ShardId shard, DdlWait ddl, Func<string, bool> counts) =>
+        EntriesOfOthers(work, shard, ddl, counts).Select(other => other.Value);
+
+    private static IEnumerable<Lookup<ShardTableRecord>.Found> EntriesOfOthers(
+        WorkerTick work, ShardId shard, DdlWait ddl, Func<string, bool> counts) =>
         from entry in work.Snapshot.Entries(work.Keys.ShardTables, shard.Task)
         let record = entry.Value.Value
         where record.Target == ddl.Target && !record.IsOutside && counts(entry.Key.Source)
             && entry.Key != TableKeeping.IdOf(shard, ddl.Table)
-        select record;
+        select entry.Value;
 }

@@ -44,6 +44,46 @@ public sealed class OptimistComponentTests
     }
 
     [Fact]
+    public void A_table_whose_refusal_is_outdated_follows_one_that_was_allowed_before_it()
+    {
+        var world = new OptimistWorld(3, "a INT");
+        world.Alter("t1", "ADD COLUMN c TEXT");
+        world.Settle();
+        world.Alter("t2", "ADD COLUMN c DATETIME");
+        world.Alter("t3", "ADD COLUMN c DATETIME");
+        world.Settle();
+        world.Alter("t1", "DROP COLUMN c");
+        for (int round = 0; round < 20 && !world.Told.Contains("t2 none"); round++)
+        {
+            world.Work("s1");
+            world.Master();
+        }
+
+        Assert.Contains("t3 detected", world.Told);
+        world.Work("s2", times: 3);
+        world.Work("s3");
+        world.Settle();
+
+        Assert.Equal(0, world.Log("s3").LeftBehind);
+        Assert.True(world.IsAtEnd);
+    }
+
+    [Fact]
+    public void A_table_is_behind_if_another_has_passed_its_DDL_and_now_contradicts_it()
+    {
+        var world = new OptimistWorld(2, "a INT");
+        world.Alter("t1", "ADD COLUMN c DATETIME");
+        world.Alter("t1", "DROP COLUMN c");
+        world.Alter("t1", "ADD COLUMN c TEXT");
+        world.Settle();
+
+        world.Alter("t2", "ADD COLUMN c DATETIME");
+        world.Settle();
+
+        Assert.NotEqual(0, world.Log("s2").LeftBehind);
+    }
+
+    [Fact]
     public void A_column_never_gets_less_than_one_of_its_tables_needs()
     {
         var world = new OptimistWorld(2, "c SMALLINT");
@@ -140,7 +180,7 @@ public sealed class OptimistComponentTests
         world.Settle();
         world.ChangeLeader();
         world.Settle();
-        Assert.Equal(["t1 error"], world.Told);
+        Assert.Equal(["t1 error done"], world.Told);
         Assert.Empty(world.History);
 
         world.Alter("t2", "DROP a");

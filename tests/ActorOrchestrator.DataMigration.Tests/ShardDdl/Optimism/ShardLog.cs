@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
@@ -11,7 +12,11 @@ internal sealed class ShardLog(TableName target)
     private readonly SortedDictionary<TableName, (TableSchema Schema, int Applied)> _tables = [];
     private readonly SortedSet<TableName> _parked = [];
     private readonly Dictionary<TableName, int> _reached = [];
+    private readonly Dictionary<TableName, DdlTrail> _trails = [];
     private DdlWait? _wait;
+
+    /// <summary>How often it was told that others have passed a DDL without it, which stops a runner.</summary>
+    public int LeftBehind { get; private set; }
 
     /// <summary>Whether everything was read.</summary>
     public bool IsAtEnd => _wait is null && _parked.Count is 0 && Next() < 0;
@@ -28,7 +33,11 @@ internal sealed class ShardLog(TableName target)
     {
         Ddl = _wait,
         Tables = _tables.ToImmutableSortedDictionary(
-            table => table.Key, table => new TrackedTable(target, table.Value.Schema.ToSql(table.Key.Table))),
+            table => table.Key,
+            table => new TrackedTable(target, table.Value.Schema.ToSql(table.Key.Table))
+            {
+                Trail = _trails.GetValueOrDefault(table.Key).Text,
+            }),
         Parked = _parked.ToImmutableSortedDictionary(table => table, _ => "waits"),
     };
 
@@ -83,6 +92,8 @@ internal sealed class ShardLog(TableName target)
             case var _ when _wait is null || !answer.Position.Is(_wait.Position):
                 return [];
             case DdlAnswer.Execute execute when _wait.Operation is 0:
+                _trails[_wait.Table] =
+                    _trails.GetValueOrDefault(_wait.Table).After(_tables[_wait.Table].Schema, _wait.Ddls);
                 _tables[_wait.Table] =
                     (After(_tables[_wait.Table].Schema, _wait.Ddls)[^1], int.Parse(_wait.Position, null) + 1);
                 _wait = _wait with { Operation = execute.Operation };
@@ -90,6 +101,9 @@ internal sealed class ShardLog(TableName target)
             case DdlAnswer.Park park:
                 _parked.Add(_wait.Table);
                 _wait = _wait with { Operation = park.Operation };
+                return [];
+            case DdlAnswer.Behind:
+                LeftBehind++;
                 return [];
             case DdlAnswer.Proceed:
                 _wait = null;
