@@ -54,6 +54,9 @@ public sealed class AdvisedLoginTests
                 "dev", "--once", "--nodes", "2", "--rows", "20", "--dashboard", "off", "--data", ao.In("dev"),
                 "--etcd", $"{etcd.Endpoint}", "--user", "app", "--password", "secret",
             ]);
+
+        // On a busy machine the whole demo takes longer than one wait allows.
+        await demo.LineAsync(line => line.Contains("resumed on", StringComparison.Ordinal), "the failover");
         await demo.EndAsync("the end of the demo");
 
         Assert.True(demo.ExitCode is ExitCodes.Done, demo.Output);
