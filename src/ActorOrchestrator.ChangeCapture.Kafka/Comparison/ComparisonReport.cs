@@ -95,9 +95,10 @@ internal sealed class ComparisonReport(FeedSpec spec)
             string how = (first.Key.DifferencesTo(first.FeedKey), first.Key.Format) switch
             {
                 ([_, ..] fields, _) => Described(fields),
-                (_, "Avro") => "the schema's id in the registry, or a value, differs",
-                _ => "its values are written differently; check key.converter, decimal.handling.mode, "
+                _ when first.KeyDifferences is [_, ..] values => $"{Described(values)}; check decimal.handling.mode, "
                     + "binary.handling.mode and time.precision.mode",
+                (_, "Avro") => "the schema's id in the registry differs",
+                _ => "the same values are written differently; check key.converter",
             };
             KeysDiffer(
                 tail.Topic,

@@ -25,8 +25,14 @@ internal sealed record RecordPair(
     /// <inheritdoc cref="RowDecoder.EventOf"/>
     public (Cell Id, int KeyColumn)? Event { get; init; }
 
-    public bool HasSameKey =>
-        Key.Bytes.AsSpan().SequenceEqual(FeedKey.Bytes) && Key.Bytes is null == FeedKey.Bytes is null;
+    /// <inheritdoc cref="KeyComparison.IsSnapshotForm"/>
+    public bool IsSnapshotForm { get; init; }
+
+    /// <inheritdoc cref="KeyComparison.Fields"/>
+    public string[] KeyDifferences { get; init; } = [];
+
+    public bool HasSameKey => IsSnapshotForm
+        || (Key.Bytes.AsSpan().SequenceEqual(FeedKey.Bytes) && Key.Bytes is null == FeedKey.Bytes is null);
 
     public bool IsDelete => Value.Payload is null || $"{Value["op"]}" is "d" || $"{Value["__deleted"]}" is "true";
 
@@ -41,6 +47,7 @@ internal sealed class RecordPairs(FeedSpec spec, TableLookup source) : IDisposab
     private readonly PartDecoder _keys = new(spec.Debezium!.Key, isKey: true);
     private readonly PartDecoder _values = new(spec.Debezium.Value, isKey: false);
     private readonly RowRules _rules = new(spec);
+    private readonly KeyComparison _comparison = new(spec);
     private readonly MessageWriter _writer = MessageWriter.For(spec);
     private readonly ChangeOrigin _origin =
         new(0, DateTimeOffset.UnixEpoch) { Connector = spec.Debezium.Connector ?? source.Connector };
@@ -122,9 +129,13 @@ internal sealed class RecordPairs(FeedSpec spec, TableLookup source) : IDisposab
         RecordPart feedKey = await _keys.OfFeedAsync(message, at.Topic, cancel).ConfigureAwait(false);
         RecordPart feedValue = await _values.OfFeedAsync(message, at.Topic, cancel).ConfigureAwait(false);
         _ = record.Message.Headers.TryGetLastBytes("id", out byte[]? id);
+        bool isSnapshotForm = KeyComparison.IsSnapshotForm(key, feedKey, row.Table);
+        byte[]? hashed = isSnapshotForm ? key.Bytes : message.Key;
         return new RecordPair(at, row, key, value, feedKey, feedValue)
         {
-            Hash = message is { Key: { } bytes, Partition: null } ? HashOf(bytes, sent[0]) : null,
+            IsSnapshotForm = isSnapshotForm,
+            KeyDifferences = [.. _comparison.Fields(key, feedKey, decoder)],
+            Hash = hashed is not null && message.Partition is null ? HashOf(hashed, sent[0]) : null,
             NeedsLookup = decoder.NeedsLookup,
             Event = decoder.EventOf(id is null ? null : Encoding.UTF8.GetString(id)),
         };

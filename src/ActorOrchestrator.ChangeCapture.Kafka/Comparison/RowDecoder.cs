@@ -28,9 +28,19 @@ internal sealed class RowDecoder(FeedSpec spec, ChangeTable table, ChangeTable s
         }
     }
 
+    public ChangeTable Table => table;
+
+    /// <summary>The key of an outbox's event is the value of one column.</summary>
+    public JsonObject FieldsOf(RecordPart key) => _outbox is null
+        ? key.Payload as JsonObject ?? StructFields($"{key.Payload}")
+        : new() { [_outbox.Key] = key.Payload?.DeepClone() };
+
+    public ChangeColumn? ColumnOf(string field) =>
+        table.Columns.FirstOrDefault(column => FieldName(column).Equals(field, StringComparison.Ordinal));
+
     public ChangeRow RowOf(RecordPart key, RecordPart value)
     {
-        JsonObject keyFields = key.Payload as JsonObject ?? StructFields($"{key.Payload}");
+        JsonObject keyFields = FieldsOf(key);
         JsonObject valueFields = (value["after"] ?? value["before"] ?? value.Payload) as JsonObject ?? [];
         bool isRaw = key.Format is RecordPart.Raw;
         return new ChangeRow([.. table.Columns.Select(CellOf)], table);

@@ -23,7 +23,11 @@ internal sealed record OutboxColumns(int Id, int AggregateType, int AggregateId,
             : null;
 
     /// <summary>Binary ids, such as UUIDs, are hexadecimal.</summary>
-    public static string TextAt(ChangeRow row, int column) => row.Cells[column].Kind is CellKind.Bytes
+    public static string? TextAt(ChangeRow row, int column) => row.Cells[column].Kind is CellKind.Bytes
         ? Convert.ToHexStringLower(row.Cells[column].Span)
-        : Encoding.UTF8.GetString(BytesAt(row, column) ?? []);
+        : BytesAt(row, column) is { } text ? Encoding.UTF8.GetString(text) : null;
+
+    /// <summary>As in Debezium, an event without an aggregate has its own id as the key.</summary>
+    public byte[]? KeyOf(ChangeRow row) =>
+        (TextAt(row, AggregateId) ?? TextAt(row, Id)) is { } key ? Encoding.UTF8.GetBytes(key) : null;
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
 
@@ -43,8 +42,12 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
         {
             // An outbox is emptied by deletes, which are not events.
             OutboxColumns at = _outboxes[change.Table];
+            string route = OutboxColumns.TextAt(row, at.AggregateType) ?? throw new FeedException(
+                "AO-CAP-8205",
+                $"The row {ValueJson.KeyText(row, _ => true)} of {change.Table} has NULL in aggregatetype, which is "
+                + "its topic. To leave such rows out, add a rule with `where: aggregatetype IS NOT NULL`.");
             messages.Add(new Message(
-                TopicName.Allowed($"outbox.event.{OutboxColumns.TextAt(row, at.AggregateType)}"),
+                TopicName.Allowed($"outbox.event.{route}"),
                 KeyOf(change),
                 OutboxColumns.BytesAt(row, at.Payload) ?? default(ArraySegment<byte>),
                 [("id", OutboxColumns.TextAt(row, at.Id)), ("type", OutboxColumns.TextAt(row, at.Type)), ts])
@@ -81,8 +84,7 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
             json.WriteString(schema);
             json.Write('}');
         }),
-        var row when Spec.Format is MessageFormat.Outbox =>
-            Encoding.UTF8.GetBytes(OutboxColumns.TextAt(row, _outboxes[change.Table].AggregateId)),
+        var row when Spec.Format is MessageFormat.Outbox => _outboxes[change.Table].KeyOf(row),
         var row => change.Table.Key.IsEmpty ? null : Buffer.ToArray(row, ValueJson.WriteKey),
     };
 }

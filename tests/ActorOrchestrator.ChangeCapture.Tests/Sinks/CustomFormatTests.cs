@@ -33,6 +33,28 @@ public sealed class CustomFormatTests
     }
 
     [Fact]
+    public void A_NULL_in_an_outbox_does_not_become_an_empty_text()
+    {
+        const string Outbox = "tables: [shop.*]\nformat: outbox";
+        ChangeTable table =
+            Written.Table("id CHAR(9) PRIMARY KEY, aggregatetype TEXT, aggregateid TEXT, type TEXT, payload JSON");
+        var context = new SinkContext(Feed(Outbox, "own").Unresolved(), 1, () => true, new StoppedClock(), default);
+
+        SinkMessage withNulls = Send("order", null, null);
+        SinkMessage empty = Send("order", "", "");
+
+        Assert.Equal(("e1", null), (Text(withNulls.Key), withNulls.Headers.Single(one => one.Name is "type").Value));
+        Assert.Equal(("", ""), (Text(empty.Key), empty.Headers.Single(one => one.Name is "type").Value));
+        Assert.Contains(
+            "(id = e1) of shop.t has NULL in aggregatetype",
+            Assert.ThrowsAny<Exception>(() => Send(null, "7", "paid")).Message,
+            StringComparison.Ordinal);
+
+        SinkMessage Send(string? route, string? key, string? type) => Assert.Single(
+            context.Format(new[] { Written.Change(null, Written.Row(table, "e1", route, key, type, "{}")) }));
+    }
+
+    [Fact]
     public void A_format_that_needs_SQL_types_refuses_a_change_created_in_code()
     {
         var context = new SinkContext(Feed("tables: [shop.*]\nformat: canal-json", "own, queue: q"));

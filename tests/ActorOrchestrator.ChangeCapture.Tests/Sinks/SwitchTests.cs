@@ -21,6 +21,8 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
         + "key.converter.schema.registry.url: 'URL', value.converter: io.confluent.connect.avro.AvroConverter, "
         + "value.converter.schema.registry.url: 'URL', ";
 
+    private const string AmountAndTime = "(amount DECIMAL(8,2), since TIMESTAMP(3), PRIMARY KEY (amount, since))";
+
     private readonly MockBroker _broker = new();
 
     private LocalServer Server => fixture.Server;
@@ -109,6 +111,52 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
                 "p.h.absent: No records", "p.h.junk, the feed would write another key", "p.h.unit, none of the last",
             ],
             text => Assert.Contains(text, found, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("s1", Bare, "{'amount':'+7Q=','since':'2027-01-02T02:57:43.64Z'}")]
+    [InlineData("s2", Bare, "{'amount':'+7Q=','since':'2027-01-02T02:57:40Z'}")]
+    [InlineData("s3", Text + "decimal.handling.mode: string", "Struct{amount=-11.00,since=2027-01-02T02:57:43.6Z}")]
+    public async Task A_timestamp_as_a_snapshot_of_Debezium_writes_it_is_no_other_key(
+        string db, string settings, string key)
+    {
+        await Server.ExecuteAsync($"CREATE DATABASE {db}; CREATE TABLE {db}.t {AmountAndTime}");
+        await WriteAsync(($"{db}.t", key, null, null));
+        await using Rig rig = await Rig.StartAsync(null);
+
+        Assert.Equal("1", await CompareAsync(rig, FileOf(db, settings)));
+    }
+
+    [Fact]
+    public void The_snapshot_form_of_an_Avro_key_has_its_own_length_and_the_same_schema_id()
+    {
+        var table = new ChangeTable("s", "t", [new("since", ColumnKind.Timestamp)], [0]);
+        RecordPart feed = KeyOf(1, "2027-01-02T02:57:43.640Z");
+
+        Assert.True(KeyComparison.IsSnapshotForm(KeyOf(1, "2027-01-02T02:57:43.64Z"), feed, table));
+        Assert.False(KeyComparison.IsSnapshotForm(KeyOf(2, "2027-01-02T02:57:43.64Z"), feed, table));
+        Assert.False(KeyComparison.IsSnapshotForm(KeyOf(1, "2027-01-02T02:57:43.6Z"), feed, table));
+
+        static RecordPart KeyOf(byte schema, string time) => RecordPart.Of(
+            [0, 0, 0, 0, schema, (byte)(2 * time.Length), .. time.Select(letter => (byte)letter)], false, "\"string\"");
+    }
+
+    [Fact]
+    public async Task A_refusal_names_the_field_and_shows_both_values_unless_the_column_is_masked()
+    {
+        await Server.ExecuteAsync($"CREATE DATABASE v; CREATE TABLE v.t {AmountAndTime}");
+        await Server.ExecuteAsync("CREATE DATABASE w; CREATE TABLE w.t (card VARCHAR(20) PRIMARY KEY)");
+        await WriteAsync(("v.t", "{'amount':'-11.00','since':'2027-01-02T02:57:43.640Z'}", null, null));
+        await WriteAsync(("w.t", "{'card':4111}", null, null));
+        await using Rig rig = await Rig.StartAsync(null);
+
+        string shown = await CompareAsync(rig, FileOf("v", Bare));
+        string masked = await CompareAsync(rig, FileOf("w", Bare + "column.mask.with.3.chars: 'w[.]t[.]card'"));
+
+        Assert.Contains(
+            ": amount is \"-11.00\" in the topic, and \"AA==\" in the feed;", shown, StringComparison.Ordinal);
+        Assert.Contains(": card has another value in the topic than in the feed;", masked, StringComparison.Ordinal);
+        Assert.DoesNotContain("4111", masked, StringComparison.Ordinal);
     }
 
     [Fact]
