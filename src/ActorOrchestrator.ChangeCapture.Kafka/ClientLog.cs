@@ -7,17 +7,17 @@ internal sealed class ClientLog(ClientOptions options)
 {
     private volatile string _last = "";
     private volatile Error? _fatal;
-    private volatile bool _hasLostTopic;
+    private volatile bool _wasAnswered;
 
-    /// <summary>Whether a topic that had partitions is gone, or no longer visible.</summary>
-    public bool HasLostTopic => _hasLostTopic;
+    /// <summary>Takes the time for which a broker throttles the client, on the thread that polls.</summary>
+    public Action<TimeSpan> Throttled { get; set; } = static _ => { };
 
     /// <summary>After which the client sends nothing any more.</summary>
     public Error? Fatal => _fatal;
 
     /// <summary>What went wrong with a connection last, and what may help, after a space; or nothing.</summary>
     public string Hint => _last is not "" and var last
-        ? $" {last.TrimEnd('.')}." + (!options.HasProtocol && IsClosedByBroker(last)
+        ? $" {last.TrimEnd('.')}." + (!options.HasProtocol && !_wasAnswered && IsClosedByBroker(last)
             ? " If the listener requires TLS or authentication, set sink.security.protocol to SSL, SASL_SSL or "
                 + "SASL_PLAINTEXT."
             : "")
@@ -56,13 +56,11 @@ internal sealed class ClientLog(ClientOptions options)
             // Without the name of the thread.
             _last = line.Message.Split("]: ", 2)[^1];
         }
-        else if (line.Facility is "PARTCNT" && line.Message.EndsWith(" to 0", StringComparison.Ordinal))
-        {
-            _hasLostTopic = true;
-        }
     }
 
-    public void Forget() => _last = "";
+    /// <summary>The brokers have taken messages, so earlier errors are over, and the options fit the listener.
+    /// </summary>
+    public void Answered() => (_last, _wasAnswered) = ("", true);
 
     private static bool IsClosedByBroker(string line) =>
         line.Contains("Disconnected", StringComparison.OrdinalIgnoreCase)

@@ -74,6 +74,10 @@ internal sealed class ClientOptions
     /// <summary>How long messages wait for a flush. It must be less than the expiry.</summary>
     public TimeSpan Linger => Expiry / 2 < Limits.Connect ? Expiry / 2 : Limits.Connect;
 
+    /// <summary>Consumers wait for the commit, and the coordinator aborts a transaction that takes too long.</summary>
+    public TimeSpan LongestTransaction => TimeSpan.FromMilliseconds(
+        Math.Min(Limits.QueuedAnswer.TotalMilliseconds, Number("transaction.timeout.ms", 60_000) / 4));
+
     /// <summary>The bytes of records that librdkafka is certain to put into one batch.</summary>
     public int BatchBytes => Math.Min(Number("batch.size", 1_000_000), Number("message.max.bytes", 1_000_000))
         - RequestHeaderBytes - Encoding.UTF8.GetByteCount(_all["client.id"]);

@@ -1,42 +1,34 @@
-using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.ChangeCapture.Sources.MySql;
 using ActorOrchestrator.MySql.Schemas;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Encodes batches, and has them sent. A batch that is repeated continues with what the brokers do not have.
-/// While the feed has a backlog, batches overlap and share transactions (decisions 0056 and 0057).</summary>
-internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink, IComparingSink
+/// <summary>Queues batches in a window, which is sent in the background. A write waits for the oldest batch, and a
+/// repeated write continues with what the brokers do not have (decision 0057).</summary>
+internal sealed class KafkaSink : IBuiltInSink, IQueueingSink, IComparingSink
 {
     private readonly SinkContext _context;
     private readonly ClientOptions _options;
-    private readonly ParcelMaker _parcels;
-    private readonly SchemaIds[] _registries;
+    private readonly BatchEncoder _encoder;
+    private readonly SendWindow _window;
     private readonly RoundSender _sender;
-    private readonly CommitSchedule _commits = new();
-    private readonly Lock _encoding = new();
-    private volatile EncodedBatch? _next;
-    private EncodedBatch? _current;
+    private bool _hasFailed;
 
     private KafkaSink(SinkContext context, ProducerShelf shelf)
     {
-        (_context, _options) = (context, new ClientOptions(context));
-        (_parcels, _registries) = (new ParcelMaker(context.Spec), SchemaIds.For(context.Spec.Debezium));
-        _sender = new RoundSender(context, _options, shelf, TryCut);
+        (_context, _options, _encoder) = (context, new ClientOptions(context), new BatchEncoder(context));
+        _window = new SendWindow(context.Spec.Sink.WindowBytes, () => context.Answered(0));
+        _sender = new RoundSender(context, _options, shelf, _window, _encoder);
     }
 
     public int LeastChanges => Limits.FirstChunkRows;
 
-    public bool HasPartitions => true;
+    /// <summary>On a slow link, small batches let the checkpoint advance, and a stop end in time.</summary>
+    public int BatchWeight =>
+        (int)Math.Clamp(_sender.AllowedBytes / Limits.WeightBytes, LeastChanges, Limits.BatchChanges);
 
-    public bool WasSparse => _sender.HadSparseRound;
-
-    public Task Preparing => _next?.Encoding ?? Task.CompletedTask;
-
-    public bool HasBegunNext => _next?.Unsent is not null;
-
-    public bool NeedsCommit => _sender.HasUncommitted;
+    public Task Room => _window.Room;
 
     /// <summary>Makes the sinks of one capture.</summary>
     public static Func<SinkContext, IChangeSink> Factory()
@@ -45,33 +37,54 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         return context => new KafkaSink(context, shelf);
     }
 
-    public void Prepare(ReadOnlyMemory<Change> batch)
+    public void Enqueue(ReadOnlyMemory<Change> batch)
     {
-        _next = Encode(batch);
-        _current?.NextPrepared.TrySetResult();
+        var queued = new QueuedBatch(batch);
+        _window.Add(queued, () => _encoder.Encode(queued));
     }
 
-    public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
+    public bool TryWithdrawNewest() => _window.TryWithdrawNewest();
+
+    public async ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
     {
-        if (_current is not { Encoding.IsFaulted: false } || !_current.Changes.Equals(batch))
+        if (_window.Oldest is null)
         {
-            // If another batch was prepared, the feed has gone back to its checkpoint.
-            (_current, _next) = (_next is { } next && next.Changes.Equals(batch) ? next : Encode(batch), null);
+            Enqueue(batch);
         }
 
-        return new(Task.Run(() => OrRollBackAsync(SendAsync(_current, cancel)), cancel));
-    }
+        if (_window.Oldest is not { } oldest || !oldest.Changes.Equals(batch))
+        {
+            throw new InvalidOperationException("Batches must be written in the order in which they were queued.");
+        }
 
-    public Task CommitAsync(CancellationToken cancel) => NeedsCommit
-        ? OrRollBackAsync(_sender.CommitAsync())
-        : Task.FromException(new SinkException("The Kafka transaction was aborted."));
+        if (_hasFailed)
+        {
+            _window.Retry(oldest);
+        }
+
+        _hasFailed = true;
+        try
+        {
+            await oldest.Outcome.Task.WaitAsync(cancel).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            _sender.Stop();
+            throw;
+        }
+
+        _hasFailed = false;
+        _sender.Written(oldest);
+        _window.RemoveOldest();
+        oldest.Values?.Release();
+    }
 
     public async Task<ImmutableArray<Finding>> CheckAsync(
         ImmutableArray<QualifiedName> tables, CancellationToken cancel)
     {
         // Only to have its options judged: it fences nobody before it sends.
         await Blocking.RunAsync(() => new Producer(_options, _context.Time).Dispose()).ConfigureAwait(false);
-        await Task.WhenAll(_registries.Select(registry => registry.CheckAsync(cancel))).ConfigureAwait(false);
+        await _encoder.CheckRegistriesAsync(cancel).ConfigureAwait(false);
         var cluster = new Cluster(_options);
         await using (cluster.ConfigureAwait(false))
         {
@@ -85,120 +98,7 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
 
     public async ValueTask DisposeAsync()
     {
-        // A change that cannot be encoded fails again when the next sink gets it.
-        await Preparing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _sender.DisposeAsync().ConfigureAwait(false);
-        Array.ForEach(_registries, registry => registry.Dispose());
-    }
-
-    private async Task SendAsync(EncodedBatch batch, CancellationToken cancel)
-    {
-        SendQueue queue = _sender.Queue;
-        if (!batch.HasBegun)
-        {
-            if (batch.Unsent is null)
-            {
-                await _sender.DropAheadAsync().ConfigureAwait(false);
-            }
-
-            queue.Begin(batch.Unsent ?? batch.Complete(await CompleteAsync(batch, cancel).ConfigureAwait(false)));
-            batch.HasBegun = true;
-            _sender.HadSparseRound = false;
-        }
-
-        // Transforms can drop all changes of a batch.
-        if (queue.IsEmpty && NeedsCommit)
-        {
-            await _sender.CommitAsync().ConfigureAwait(false);
-        }
-
-        while (!queue.IsEmpty)
-        {
-            await _sender.SendRoundAsync(() => StaysOpen(batch), round => FollowerAsync(batch, round), cancel)
-                .ConfigureAwait(false);
-        }
-
-        if (!HasBegunNext)
-        {
-            _sender.ForgetLateRequests();
-        }
-
-        _commits.BatchWritten();
-        _current = null;
-        batch.Values.Release();
-    }
-
-    /// <summary>The failure is never final. If it lasts, it occurs again when no other batch depends on it.</summary>
-    private async Task OrRollBackAsync(Task work)
-    {
-        try
-        {
-            await work.ConfigureAwait(false);
-        }
-        catch (Exception failure) when (NeedsCommit)
-        {
-            (_current, _next) = (null, null);
-            _commits.RolledBack();
-            await _sender.RollBackAsync().ConfigureAwait(false);
-            throw new SinkException(
-                $"A Kafka transaction has failed, and its changes will be sent again. {failure.Message}",
-                innerException: failure);
-        }
-    }
-
-    /// <summary>A rollback repeats whole batches, so one that is partly committed must not risk it.</summary>
-    private bool StaysOpen(EncodedBatch batch) => _next is { MayShareTransaction: true } && batch.MayShareTransaction
-        && (NeedsCommit || !batch.IsPartlySent)
-        && _commits.MayPutOff(_context.Time.GetElapsedTime(0), isFirst: !NeedsCommit);
-
-    /// <summary>The messages of the next batch, if it is encoded before the round ends. It is offered only once, since
-    /// it may have caused a failure; and what asks a server first could fail this batch.</summary>
-    private async Task<List<Parcel>?> FollowerAsync(EncodedBatch batch, Task round)
-    {
-        if (batch.IsBarrier || _registries is not [] || _context.Spec.HasWatermarks)
-        {
-            return null;
-        }
-
-        await Task.WhenAny(batch.NextPrepared.Task, round).ConfigureAwait(false);
-        if (_next is not { Unsent: null, IsBarrier: false } next)
-        {
-            return null;
-        }
-
-        await Task.WhenAny(next.Encoding, round).ConfigureAwait(false);
-        return next.Encoding.IsCompletedSuccessfully ? next.Complete(await next.Encoding.ConfigureAwait(false)) : null;
-    }
-
-    private EncodedBatch Encode(ReadOnlyMemory<Change> batch)
-    {
-        var values = new ByteArena();
-        return new EncodedBatch(batch, values, Task.Run(() =>
-        {
-            lock (_encoding)
-            {
-                return _parcels.ParcelsOf(batch.Span, _context.Time.GetUtcNow(), values);
-            }
-        }));
-    }
-
-    private bool TryCut(Parcel parcel)
-    {
-        lock (_encoding)
-        {
-            return _parcels.TryCut(parcel, _context.Time.GetUtcNow());
-        }
-    }
-
-    /// <summary>Adds what needs a server: the schema ids, and a watermark's copy for each partition.</summary>
-    private async Task<List<Parcel>> CompleteAsync(EncodedBatch batch, CancellationToken cancel)
-    {
-        List<Parcel> parcels = await batch.Encoding.ConfigureAwait(false);
-        foreach (SchemaIds registry in _registries)
-        {
-            await registry.StampAsync(parcels, cancel).ConfigureAwait(false);
-        }
-
-        return _context.Spec.HasWatermarks ? await _sender.SpreadAsync(parcels).ConfigureAwait(false) : parcels;
+        _encoder.Dispose();
     }
 }

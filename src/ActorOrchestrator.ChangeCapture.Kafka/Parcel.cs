@@ -32,10 +32,12 @@ internal sealed class Parcel(in Message message, Change change, int headerBytes 
     /// <summary>Whether only its key is left.</summary>
     public bool IsCut { get; private set; }
 
-    /// <summary>Of its last attempt.</summary>
-    public Round? Round { get; set; }
+    public QueuedBatch? Batch { get; set; }
 
-    /// <summary>Where it waits in that round.</summary>
+    /// <summary>Its place among all messages of the sink.</summary>
+    public long Number { get; set; }
+
+    /// <summary>Where it waits in its last round.</summary>
     public PartitionQueue? Queue { get; set; }
 
     /// <summary>Whether that round has passed it to librdkafka.</summary>

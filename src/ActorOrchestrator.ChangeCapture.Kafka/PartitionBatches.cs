@@ -1,8 +1,7 @@
-using System.Runtime.InteropServices;
-
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Splits rounds into record batches, of which each partition has at most one in flight. Pure.</summary>
+/// <summary>Splits a round into record batches, of which each partition has at most one in flight. The partition with
+/// the oldest message goes first. Pure.</summary>
 /// <remarks>A broker appends a record batch completely or not at all. After a rejection, librdkafka raises its epoch
 /// and sends the partition's next batch, which would overtake the rejected one. So it must not have a next batch
 /// (decision 0054).</remarks>
@@ -15,46 +14,79 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages, Partition
     // moves them to their partitions one by one while it is already sending.
     private readonly HashSet<string> _confirmedTopics = new(StringComparer.Ordinal);
 
+    // librdkafka also keeps every topic until the producer ends.
+    private readonly HashSet<string> _writtenTopics = new(StringComparer.Ordinal);
+
     // Only queues with messages that wait or are in flight.
-    private readonly Dictionary<string, Dictionary<int, PartitionQueue>> _queues = new(StringComparer.Ordinal);
-    private readonly Queue<PartitionQueue> _ready = [];
-    private readonly List<Round> _rounds = [];
-    private bool _isStopped;
+    private readonly Dictionary<(string Topic, int Partition), PartitionQueue> _queues = [];
+    private readonly PriorityQueue<PartitionQueue, (bool IsKnown, long Oldest)> _ready = new();
+    private readonly List<PartitionQueue> _inFlight = [];
+    private readonly List<PartitionQueue> _answered = [];
+    private readonly List<Parcel> _putBack = [];
+    private Round _round = null!;
     private bool _mustSort;
+    private bool _isFull;
 
-    public int InFlight { get; private set; }
+    /// <summary>In the order in which they were sent.</summary>
+    public IReadOnlyList<PartitionQueue> InFlight => _inFlight;
 
-    public IEnumerable<PartitionQueue> QueuesInFlight =>
-        _queues.Values.SelectMany(ofTopic => ofTopic.Values).Where(queue => queue.InFlight > 0);
+    public int ActiveQueues => _queues.Count;
 
-    public void Add(Round round)
+    public bool HasWaiting => _ready.Count > 0 || _putBack.Count > 0;
+
+    /// <summary>Whether a message has failed. Nothing more is taken in this round.</summary>
+    public bool IsStopped { get; private set; }
+
+    /// <summary>Enough for the record batch in flight and a full one behind it, in each active partition.</summary>
+    public long UsefulBytes => 2 * BatchLimit * Math.Max(1, _queues.Count);
+
+    private long BatchLimit => Math.Min(maxBytes, _round.Allowance.RequestBytes);
+
+    public bool WasWritten(string topic) => _writtenTopics.Contains(topic);
+
+    /// <summary>Forgets what the last round has left unsent.</summary>
+    public void Begin(Round round)
     {
-        if (_isStopped && !round.Overlaps)
-        {
-            _rounds.Clear();
-            (_isStopped, _mustSort) = (false, true);
-        }
-
-        _rounds.Add(round);
-        Sort(round);
+        (_round, _mustSort, IsStopped) = (round, _mustSort || IsStopped, false);
+        Clear();
     }
 
-    /// <summary>If it has ended without being confirmed, nothing of any round is in flight.</summary>
-    public bool HasEnded(Round round) => round.IsConfirmed || (_isStopped && InFlight is 0);
+    public void Add(List<Parcel> parcels)
+    {
+        (string? topic, int count) = (null, 0);
+        var ofTopic = new PartitionQueue?[16];
+        foreach (Parcel parcel in parcels)
+        {
+            if (!ReferenceEquals(topic, parcel.Topic))
+            {
+                (topic, count) = (parcel.Topic, counts?.Of(parcel.Topic) ?? 0);
+                Array.Clear(ofTopic);
+            }
 
-    /// <summary>Nothing more is taken until a round is added that does not overlap.</summary>
-    public void Stop() => _isStopped = true;
+            // The small cache saves hashing the topic for each message.
+            int partition = count is 0 ? PartitionQueue.WholeTopic : parcel.PartitionAmong(count);
+            ref PartitionQueue? queue = ref ofTopic[partition & (ofTopic.Length - 1)];
+            if (queue?.Partition != partition && !_queues.TryGetValue((topic, partition), out queue))
+            {
+                _queues[(topic, partition)] = queue = new PartitionQueue(topic, partition);
+                MakeReady(queue, parcel);
+            }
 
-    /// <summary>Takes back the messages that were taken and not sent.</summary>
-    public void PutBack() => _mustSort = true;
+            queue!.Add(parcel);
+        }
+    }
 
-    /// <summary>Fills the <see cref="PartitionQueue.Batch"/> of queues with nothing in flight. The caller must send
-    /// all of these messages, or call <see cref="PutBack"/>.</summary>
+    /// <summary>Fills the <see cref="PartitionQueue.Batch"/> of queues with nothing in flight, within the allowance.
+    /// The caller must send all of these messages, or call <see cref="PutBack"/>.</summary>
     /// <param name="enoughBytes">After this many, the other queues are left for the next call.</param>
     public List<PartitionQueue> Take(long enoughBytes)
     {
         _mustSort |= counts is { HaveChanged: true } || _confirmedTopics.Count > Limits.CachedTables;
-        if (_isStopped || (_mustSort && InFlight > 0))
+        (long allowed, int requests) = (_round.Allowance.Bytes, _round.Allowance.Requests);
+
+        // Record batches leave in groups, since each group costs a transaction a request to its coordinator.
+        _isFull &= _inFlight.Count > requests / 2;
+        if (IsStopped || _isFull || (_mustSort && _inFlight.Count > 0))
         {
             return [];
         }
@@ -65,88 +97,147 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages, Partition
         }
 
         List<PartitionQueue> taken = [];
-        for (long bytes = 0; bytes < enoughBytes && _ready.TryDequeue(out PartitionQueue? queue);)
+        (long held, long cumulative) = (0, 0);
+        foreach (PartitionQueue sent in _inFlight)
         {
-            bytes += FillBatch(queue);
+            cumulative += held += sent.SentBytes;
+        }
+
+        (long bytes, long limit) = (0, BatchLimit);
+        while (!_isFull && bytes < enoughBytes && _ready.TryPeek(out PartitionQueue? queue, out _)
+            && held + bytes + Math.Min(SizeOfNext(queue), limit) <= allowed
+            && _round.Allowance.AdmitsBehind(_inFlight.Count + taken.Count, cumulative))
+        {
+            bytes += FillBatch(_ready.Dequeue(), limit);
+            if (queue.Batch is [])
+            {
+                _queues.Remove((queue.Topic, queue.Partition));
+                continue;
+            }
+
             taken.Add(queue);
+            cumulative += held + bytes;
+            _isFull = _inFlight.Count + taken.Count >= requests;
         }
 
         return taken;
     }
 
-    public void Sent(Parcel parcel)
+    /// <summary>Takes back the messages that were taken and not sent.</summary>
+    public void PutBack(List<PartitionQueue> taken)
     {
-        parcel.IsSent = true;
-        parcel.Queue!.InFlight++;
-        InFlight++;
+        foreach (PartitionQueue queue in taken)
+        {
+            _putBack.AddRange(queue.Batch.Where(one => !one.IsSent));
+            queue.Batch.RemoveAll(one => !one.IsSent);
+        }
+
+        _mustSort = true;
     }
 
-    /// <summary>Takes the outcome of a sent message from its <see cref="Parcel.Failure"/>.</summary>
+    public void Sent(Parcel parcel, TimeSpan now)
+    {
+        PartitionQueue queue = parcel.Queue!;
+        if (queue.SentBytes is 0)
+        {
+            queue.SentAt = now;
+            _inFlight.Add(queue);
+        }
+
+        parcel.IsSent = true;
+        queue.SentBytes += parcel.Size;
+        queue.Unreported++;
+    }
+
+    /// <summary>Takes the outcome of a sent message from its <see cref="Parcel.Failure"/>. librdkafka's callback calls
+    /// it, so all that could throw is left to <see cref="Collect"/>.</summary>
     public void Reported(Parcel parcel)
     {
-        (PartitionQueue queue, Round round) = (parcel.Queue!, parcel.Round!);
-        InFlight--;
-        queue.InFlight--;
+        PartitionQueue queue = parcel.Queue!;
         if (parcel.Failure is not null)
         {
-            Stop();
+            IsStopped = queue.HasFailed = true;
             if (!Refusals.IsTooLarge(parcel.Failure))
             {
                 _confirmedTopics.Remove(queue.Topic);
             }
-
-            return;
         }
 
-        round.Confirmed++;
-        if (round.IsConfirmed)
+        if (--queue.Unreported is 0)
         {
-            _rounds.Remove(round);
-        }
-
-        if (queue.InFlight is 0)
-        {
-            BatchEnded(queue);
+            _answered.Add(queue);
         }
     }
 
-    private void BatchEnded(PartitionQueue queue)
+    /// <summary>Passes the record batches that have ended on to the round.</summary>
+    public void Collect(TimeSpan now)
+    {
+        _round.Allowance.AdvanceTo(now);
+        foreach (PartitionQueue queue in _answered)
+        {
+            _inFlight.Remove(queue);
+            queue.Batch.RemoveAll(one => !one.IsSent);
+            _round.Ended(queue.Batch, queue.SentBytes, !queue.HasFailed);
+            if (!queue.HasFailed)
+            {
+                _round.Allowance.Confirmed(queue.SentBytes, now - queue.SentAt);
+                Confirmed(queue);
+            }
+        }
+
+        _answered.Clear();
+    }
+
+    private void Confirmed(PartitionQueue queue)
     {
         if (queue.Batch is [_] && queue.Partition is PartitionQueue.WholeTopic)
         {
             _confirmedTopics.Add(queue.Topic);
+            _writtenTopics.Add(queue.Topic);
         }
 
         queue.Batch.Clear();
-        if (queue.Waiting.Count > 0)
+        queue.SentBytes = 0;
+        if (queue.Waiting.TryPeek(out Parcel? next))
         {
-            _ready.Enqueue(queue);
+            MakeReady(queue, next);
         }
-        else if (_queues.TryGetValue(queue.Topic, out Dictionary<int, PartitionQueue>? ofTopic)
-            && ofTopic.Remove(queue.Partition) && ofTopic.Count is 0)
+        else
         {
-            _queues.Remove(queue.Topic);
+            _queues.Remove((queue.Topic, queue.Partition));
         }
     }
 
-    private long FillBatch(PartitionQueue queue)
+    /// <summary>New topics go first and together, since each newly learned count stops all queues for a moment.
+    /// </summary>
+    private void MakeReady(PartitionQueue queue, Parcel oldest) =>
+        _ready.Enqueue(queue, (IsKnown(queue), oldest.Number));
+
+    private bool IsKnown(PartitionQueue queue) => _confirmedTopics.Contains(queue.Topic);
+
+    private long SizeOfNext(PartitionQueue queue) => IsKnown(queue) ? queue.WaitingBytes : queue.Waiting.Peek().Size;
+
+    private long FillBatch(PartitionQueue queue, long limit)
     {
-        int messages = _confirmedTopics.Contains(queue.Topic) ? maxMessages : 1;
+        int messages = IsKnown(queue) ? maxMessages : 1;
         bool lacksCount = counts is not null && queue.Partition is PartitionQueue.WholeTopic;
-        long cap = queue.Waiting.Peek().Round!.Caps?.GetValueOrDefault(queue.Topic, maxBytes) ?? maxBytes;
-        (long bytes, long limit) = (0, Math.Min(cap, maxBytes));
+        (long bytes, long cap) = (0, Math.Min(limit, _round.Caps.GetValueOrDefault(queue.Topic, limit)));
         while (queue.Batch.Count < messages && queue.Waiting.TryPeek(out Parcel? next))
         {
             // An unknown partition cannot be paused, so such a message is sent alone. That reveals the count.
             bool isAlone = lacksCount && next.Message.Partition is null;
-            if (queue.Batch.Count > 0 && (isAlone || bytes + next.Size > limit))
+            if (queue.Batch.Count > 0 && (isAlone || bytes + next.Size > cap))
             {
                 break;
             }
 
-            queue.Batch.Add(queue.Waiting.Dequeue());
-            bytes += next.Size;
-            messages = isAlone ? 1 : messages;
+            queue.RemoveFirst();
+            if (next.Batch!.TryBegin())
+            {
+                queue.Batch.Add(next);
+                bytes += next.Size;
+                messages = isAlone ? 1 : messages;
+            }
         }
 
         return bytes;
@@ -160,38 +251,17 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages, Partition
         }
 
         counts?.Update(_confirmedTopics);
-        _queues.Clear();
-        _ready.Clear();
-        _rounds.ForEach(Sort);
+        List<Parcel> waiting =
+            [.. _putBack.Concat(_queues.Values.SelectMany(queue => queue.Waiting)).OrderBy(one => one.Number)];
+        Clear();
+        Add(waiting);
         _mustSort = false;
     }
 
-    private void Sort(Round round)
+    private void Clear()
     {
-        Dictionary<int, PartitionQueue> ofTopic = [];
-        (string? topic, int count) = (null, 0);
-        foreach (Parcel parcel in round.Parcels)
-        {
-            if (parcel.IsSent)
-            {
-                continue;
-            }
-
-            if (!ReferenceEquals(topic, parcel.Topic))
-            {
-                topic = parcel.Topic;
-                ofTopic = CollectionsMarshal.GetValueRefOrAddDefault(_queues, topic, out _) ??= [];
-                count = counts?.Of(topic) ?? 0;
-            }
-
-            int partition = count is 0 ? PartitionQueue.WholeTopic : parcel.PartitionAmong(count);
-            if (!ofTopic.TryGetValue(partition, out PartitionQueue? queue))
-            {
-                _ready.Enqueue(ofTopic[partition] = queue = new PartitionQueue(topic, partition));
-            }
-
-            parcel.Queue = queue;
-            queue.Waiting.Enqueue(parcel);
-        }
+        _queues.Clear();
+        _ready.Clear();
+        _putBack.Clear();
     }
 }

@@ -3,14 +3,13 @@ using Confluent.Kafka;
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
 /// <summary>One producer of librdkafka. When it gives a request up, it raises its epoch, so that a broker which reads
-/// that request late refuses it. With a fence, each round is part of a transaction.</summary>
+/// that request late refuses it. With a fence, it sends in transactions.</summary>
 internal sealed class Producer : IDisposable
 {
     private readonly IProducerClient _client;
     private readonly ProducerThread _thread;
     private readonly RoundPump _pump;
-    private bool _hasFenced;
-    private bool _isInTransaction;
+    private readonly PartitionBatches _batches;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
     public Producer(ClientOptions options, TimeProvider time)
@@ -19,12 +18,13 @@ internal sealed class Producer : IDisposable
         var counts = new PartitionCounts();
 
         // A transaction keeps the order by itself, and the limit would apply to a whole topic.
-        PartitionBatches batches = options is { HasFence: true, ChoosesPartitions: false }
+        _batches = options is { HasFence: true, ChoosesPartitions: false }
             ? new(long.MaxValue, int.MaxValue, null)
             : new(options.BatchBytes, options.BatchMessages, options.ChoosesPartitions ? counts : null);
-        _client = NativeClient.TryCreate(options, Log, counts, batches.Reported)
-            ?? (IProducerClient)new ConfluentClient(options, Log, counts, batches.Reported);
-        _pump = new RoundPump(_client, batches, counts, options, time);
+        _client = NativeClient.TryCreate(options, Log, counts, _batches.Reported)
+            ?? (IProducerClient)new ConfluentClient(options, Log, counts, _batches.Reported);
+        _pump = new RoundPump(_client, _batches, counts, options, time);
+        Log.Throttled = _pump.Throttled;
         _thread = new ProducerThread(_client.Poll);
     }
 
@@ -32,27 +32,41 @@ internal sealed class Producer : IDisposable
 
     public ClientLog Log { get; }
 
-    /// <summary>Sends a round, and waits for the outcomes. It stops early if a message fails or the link is slow.
-    /// </summary>
-    /// <param name="round">It may overlap one earlier round.</param>
+    public string ClientName => _client is NativeClient
+        ? "librdkafka directly"
+        : "the producer of Confluent.Kafka, which is slower";
+
+    /// <summary>Sends a round, and waits for the outcomes. It stops early if a message fails.</summary>
+    /// <param name="round">It may get further messages; call <see cref="EndWait"/> then.</param>
     /// <param name="requireSession">Is called before each step that another capture could suffer from.</param>
     /// <param name="cancel">Leaves messages on their way.</param>
     /// <exception cref="KafkaException">The transaction has failed, and with it the producer.</exception>
     /// <exception cref="SinkException">The session has ended, or transactions could not be initialized.</exception>
-    public Task SendAsync(Round round, Action requireSession, CancellationToken cancel)
+    public Task SendAsync(Round round, Action requireSession, CancellationToken cancel) => _thread.RunAsync(() =>
     {
-        _pump.Add(round);
-        return RunAsync(() => Send(round, requireSession, cancel));
-    }
+        try
+        {
+            _pump.Run(round, requireSession, cancel);
+        }
+        catch (KafkaException failure)
+        {
+            // The log gets the errors that explain the failure.
+            _client.Poll();
+            if (Options.HasFence && !_pump.HasFenced)
+            {
+                throw Refusals.OfFence(failure.Error, Log);
+            }
 
-    /// <summary>Commits the rounds that were sent since the last commit.</summary>
-    /// <inheritdoc cref="SendAsync" path="/exception"/>
-    public Task CommitAsync(Action requireSession) => RunAsync(() =>
-    {
-        requireSession();
-        _client.CommitTransaction(Options.Expiry);
-        _isInTransaction = false;
+            throw;
+        }
     });
+
+    public void EndWait() => _client.EndWait();
+
+    /// <summary>Whether a message has failed because a topic is gone that this producer has written to. It would
+    /// ignore the leaders of a new topic of that name.</summary>
+    public bool HasLostTopicOf(Parcel parcel) =>
+        Refusals.IsMissing(parcel.Failure) && _batches.WasWritten(parcel.Topic);
 
     /// <summary>The partitions of each topic. The producer asks itself, so that it knows all that it is told to use.
     /// </summary>
@@ -64,15 +78,19 @@ internal sealed class Producer : IDisposable
         return counts;
     }
 
-    /// <summary>Frees consumers that wait behind an open transaction, and disposes the producer. It blocks.</summary>
-    public void Abort()
+    /// <summary>Drops what is still queued, and frees consumers that wait behind an open transaction. It blocks.
+    /// </summary>
+    public void Dispose()
     {
         // Polling ends first, so that an error of the abort does not replace the cause in the log.
         _pump.Close();
         _thread.Dispose();
         try
         {
-            _client.AbortTransaction(Limits.StatusInterval);
+            if (_pump.IsInTransaction)
+            {
+                _client.AbortTransaction(Limits.StatusInterval);
+            }
         }
         catch (KafkaException)
         {
@@ -82,61 +100,5 @@ internal sealed class Producer : IDisposable
         {
             _client.Dispose();
         }
-    }
-
-    /// <summary>Drops what is still queued.</summary>
-    public void Dispose()
-    {
-        _pump.Close();
-        _thread.Dispose();
-        _client.Dispose();
-    }
-
-    private Task RunAsync(Action call) => _thread.RunAsync(() =>
-    {
-        try
-        {
-            call();
-        }
-        catch (KafkaException failure)
-        {
-            // The log gets the errors that explain the failure.
-            _client.Poll();
-            if (Options.HasFence && !_hasFenced)
-            {
-                throw Refusals.OfFence(failure.Error, Log);
-            }
-
-            throw;
-        }
-    });
-
-    private void Send(Round round, Action requireSession, CancellationToken cancel)
-    {
-        // An overlapping round joins the transaction of the one before it.
-        bool beginsTransaction = Options.HasFence && !_isInTransaction && !round.Overlaps;
-        if (beginsTransaction)
-        {
-            Begin(requireSession);
-        }
-        else if (Options.HasFence && !_isInTransaction)
-        {
-            throw new SinkException("The Kafka transaction could not begin.");
-        }
-
-        _pump.Run(round, beginsTransaction, requireSession, cancel);
-    }
-
-    private void Begin(Action requireSession)
-    {
-        if (!_hasFenced)
-        {
-            requireSession();
-            _client.InitTransactions(Limits.Connect);
-            _hasFenced = true;
-        }
-
-        _client.BeginTransaction();
-        _isInTransaction = true;
     }
 }

@@ -3,49 +3,198 @@ using Confluent.Kafka;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Sends a queue in rounds that fit the link, and handles their failures (decision 0031). One call at a time.
-/// </summary>
+/// <summary>Sends a window in rounds, in the background, and handles their failures (decision 0031). A failure is
+/// reported only for the first batch that is not done, so a later batch never fails an earlier one.</summary>
 internal sealed class RoundSender : IAsyncDisposable
 {
     private readonly SinkContext _context;
-    private readonly ProducerShelf _shelf;
     private readonly ClientOptions _options;
-    private readonly Func<Parcel, bool> _tryCut;
-    private readonly RoundPace _pace;
+    private readonly ProducerShelf _shelf;
+    private readonly SendWindow _window;
+    private readonly BatchEncoder _encoder;
+    private readonly Allowance _allowance;
     private readonly Broadcasts _broadcasts;
-    private Producer? _producer;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Task _running;
+
+    // The bytes that a topic takes in one record batch, since its broker has refused more.
+    private ImmutableDictionary<string, long> _caps = ImmutableDictionary.Create<string, long>(StringComparer.Ordinal);
+    private volatile Producer? _producer;
     private TopicKeeper? _topics;
-    private volatile bool _hasUncommitted;
+    private string? _clientName;
+    private volatile bool _wasAnswered;
 
     // Whether a request that was given up may still reach a broker before anything has replaced it.
     private bool _isInDoubt;
-
-    // The next round, if it began during the last one. It continues between calls.
-    private Flight? _ahead;
-    private bool _mayOverlap = true;
     private int _handledRecreations;
 
-    public RoundSender(SinkContext context, ClientOptions options, ProducerShelf shelf, Func<Parcel, bool> tryCut)
+    public RoundSender(
+        SinkContext context, ClientOptions options, ProducerShelf shelf, SendWindow window, BatchEncoder encoder)
     {
-        (_context, _options, _shelf, _tryCut) = (context, options, shelf, tryCut);
-        (Queue, _broadcasts) = (new SendQueue(options.HasFence, options.MessageBytes), new Broadcasts(context.Time));
-        _pace = new RoundPace(options.Expiry);
+        (_context, _options, _shelf, _window, _encoder) = (context, options, shelf, window, encoder);
+        (_allowance, _broadcasts) = (new Allowance(options.Expiry), new Broadcasts(context.Time));
 
         // What an earlier sink has sent can be lost while this one has nothing to send.
         _topics = context.Ids is null ? null : new TopicKeeper(context, _options);
+        _running = RunAsync(_stop.Token);
     }
 
-    public SendQueue Queue { get; }
+    /// <summary>Any thread may read it.</summary>
+    public long AllowedBytes => _allowance.Bytes;
 
-    /// <summary>Whether the open transaction holds earlier rounds. A failure loses them, and the caller must then
-    /// call <see cref="RollBackAsync"/>.</summary>
-    public bool HasUncommitted => _hasUncommitted;
+    private TopicKeeper Topics => _topics ??= new TopicKeeper(_context, _options);
 
-    /// <summary>Is set when sparse rounds ask for larger batches, and reset by the caller.</summary>
-    public bool HadSparseRound { get; set; }
+    /// <summary>librdkafka ignores the leaders of a recreated topic, because their epochs begin at 0 again, so only a
+    /// new producer can write to it. With a fence, the first failure replaces the producer anyway.</summary>
+    private bool IsProducerOutdated => !_options.HasFence && Topics.Recreations != _handledRecreations;
+
+    /// <summary>Ends the producer, which must not send the rest when the feed has moved.</summary>
+    public void Stop() => _stop.Cancel();
+
+    /// <summary>Any thread may call it.</summary>
+    public void Written(QueuedBatch batch)
+    {
+        if (batch.Parcels is [_, ..] parcels)
+        {
+            _wasAnswered = true;
+            _producer?.Log.Answered();
+            Topics.Confirmed(parcels);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync().ConfigureAwait(false);
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_isInDoubt && _producer is { } producer)
+        {
+            _producer = null;
+            await Blocking.RunAsync(() => _shelf.Keep(_context.Feed, producer, _context.Time)).ConfigureAwait(false);
+        }
+
+        await CloseAsync().ConfigureAwait(false);
+        if (_topics is not null)
+        {
+            await _topics.DisposeAsync().ConfigureAwait(false);
+        }
+
+        _stop.Dispose();
+    }
+
+    private async Task RunAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            Task changed = _window.Changed;
+            QueuedBatch? first = _window.FirstPending();
+            _isInDoubt &= first is not null;
+            if (first is null || first.Outcome.Task.IsCompleted)
+            {
+                await changed.WaitAsync(stop).ConfigureAwait(false);
+                continue;
+            }
+
+            try
+            {
+                stop.ThrowIfCancellationRequested();
+                await SendRoundAsync(first, stop).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (!stop.IsCancellationRequested)
+            {
+                _window.FirstPending()?.Outcome.TrySetException(failure);
+            }
+        }
+    }
+
+    private async Task SendRoundAsync(QueuedBatch first, CancellationToken stop)
+    {
+        if (IsProducerOutdated)
+        {
+            _handledRecreations = Topics.Recreations;
+            await CloseAsync().ConfigureAwait(false);
+        }
+
+        var round = new Round(_window, _allowance, _options) { Caps = _caps, Throttled = _context.Throttled };
+        if (!await TryAddAsync(round, first, stop).ConfigureAwait(false))
+        {
+            return;
+        }
+
+        Producer producer = Open();
+        Task sending = producer.SendAsync(round, _context.RequireSession, stop);
+        await FollowAsync(round, first.Number + 1, sending, stop).ConfigureAwait(false);
+        try
+        {
+            await sending.ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            // The log is read before the abort can add to it.
+            SinkException? refusal = failure is KafkaException own ? Refusals.Of(own.Error, producer.Log) : null;
+            await CloseAsync().ConfigureAwait(false);
+            if (refusal is null)
+            {
+                throw;
+            }
+
+            throw refusal;
+        }
+
+        first.SuspectTopic = null;
+        round.Failed.Sort((one, other) => one.Number.CompareTo(other.Number));
+        if (Refusals.Blame(round.Failed, _context.Time.GetUtcNow()) is { } blamed)
+        {
+            await RecoverAsync(round, blamed, producer, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Adds batches to a round as they arrive. What the round misses at its end is in the next one.</summary>
+    private async Task FollowAsync(Round round, long from, Task sending, CancellationToken stop)
+    {
+        while (!round.IsClosed && !sending.IsCompleted && !IsProducerOutdated)
+        {
+            Task changed = _window.Changed;
+            if (_window.FirstPending(from) is not { } next)
+            {
+                await Task.WhenAny(changed, sending).ConfigureAwait(false);
+                continue;
+            }
+
+            Task adding = TryAddAsync(round, next, stop);
+            await adding.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!adding.IsCompletedSuccessfully)
+            {
+                // If the failure lasts, it is reported when this batch is the first.
+                return;
+            }
+
+            from = next.Number + 1;
+            _producer!.EndWait();
+        }
+    }
+
+    /// <returns>False if the round gets no message of the batch.</returns>
+    private async Task<bool> TryAddAsync(Round round, QueuedBatch batch, CancellationToken stop)
+    {
+        if (batch.Parcels is null)
+        {
+            List<Parcel> parcels = await _encoder.CompleteAsync(batch, stop).ConfigureAwait(false);
+            _window.Complete(
+                batch, _context.Spec.HasWatermarks ? await SpreadAsync(parcels).ConfigureAwait(false) : parcels);
+        }
+
+        if (batch.IsDone || round.Select(batch) is not [_, ..] selected)
+        {
+            return false;
+        }
+
+        await Topics.PrepareAsync(selected, stop).ConfigureAwait(false);
+        round.Joining.Enqueue(selected);
+        return true;
+    }
 
     /// <summary>Replaces each watermark with a copy for each partition.</summary>
-    public async Task<List<Parcel>> SpreadAsync(List<Parcel> parcels)
+    private async Task<List<Parcel>> SpreadAsync(List<Parcel> parcels)
     {
         try
         {
@@ -57,193 +206,89 @@ internal sealed class RoundSender : IAsyncDisposable
         }
     }
 
-    /// <param name="staysOpen">With a fence, decides whether the commit is put off. The transaction then stays open
-    /// until a later round ends a batch.</param>
-    /// <param name="nextBatchAsync">Gives the next batch if it may overlap, and is ready before the task ends.</param>
-    /// <param name="cancel">Ends the producer.</param>
-    /// <exception cref="SinkException">It has brought the queue no further, or has lost earlier batches.</exception>
-    public async Task SendRoundAsync(
-        Func<bool> staysOpen, Func<Task, Task<List<Parcel>?>> nextBatchAsync, CancellationToken cancel)
-    {
-        TopicKeeper topics = _topics ??= new TopicKeeper(_context, _options);
-        Producer producer = await OpenForRoundAsync(topics.Recreations).ConfigureAwait(false);
-
-        // A commit between two calls has included the round that was ahead.
-        bool needsCommit = _options.HasFence && (_ahead is null || _hasUncommitted);
-        (Flight? flight, _ahead) = (_ahead, null);
-        Round round = flight?.Round ?? Queue.NextRound(_pace.Bytes);
-        if (flight is null)
-        {
-            await topics.PrepareAsync(round.Parcels, cancel).ConfigureAwait(false);
-            flight = Start(round, cancel);
-        }
-
-        bool isLast = round.Parcels.Count == Queue.Count;
-        var isCommitPutOff = new Lazy<bool>(() => needsCommit && ((_hasUncommitted && !isLast) || staysOpen()));
-        if (_mayOverlap && !_isInDoubt
-            && (isLast ? await nextBatchAsync(flight.Sending).ConfigureAwait(false) : []) is { } nextBatch
-            && (!_options.HasFence || ((isLast || _hasUncommitted) && isCommitPutOff.Value))
-            && Queue.RoundAfter(round, nextBatch, _pace.Bytes) is { } next && topics.IsPrepared(next.Parcels))
-        {
-            _ahead = Start(next, cancel);
-        }
-
-        _mayOverlap = false;
-        bool hadFollower = _ahead is not null;
-        List<Parcel> sent = await FinishAsync(flight).ConfigureAwait(false);
-        topics.Confirmed(sent);
-        if (!round.IsConfirmed && Refusals.Blame(sent, _context.Time.GetUtcNow()) is { } blamed)
-        {
-            await RecoverAsync(sent, blamed, producer.Log, topics, cancel).ConfigureAwait(false);
-            return;
-        }
-
-        if (round.IsConfirmed ? isCommitPutOff.Value : _hasUncommitted)
-        {
-            _hasUncommitted = true;
-        }
-        else if (needsCommit)
-        {
-            await CommitAsync().ConfigureAwait(false);
-        }
-
-        Queue.Settle(sent, blamed: null);
-        Answered(round.IsConfirmed ? round.Bytes : sent.Sum(one => one.Size), flight, hadFollower);
-    }
-
-    /// <summary>It includes the round that is ahead, which shares the transaction.</summary>
-    public async Task CommitAsync()
-    {
-        if (_ahead is { } ahead)
-        {
-            await CallAsync(_ => ahead.Sending).ConfigureAwait(false);
-            if (Refusals.Blame(ahead.Round.Sent, _context.Time.GetUtcNow()) is { } blamed)
-            {
-                throw Refusals.Of(blamed, _context.Spec, Open().Log, _topics!.Written);
-            }
-        }
-
-        await CallAsync(it => it.CommitAsync(_context.RequireSession)).ConfigureAwait(false);
-        _hasUncommitted = false;
-    }
-
-    /// <summary>Call it before a batch begins that is not the one that was announced as the next.</summary>
-    /// <exception cref="SinkException">The open transaction must be rolled back.</exception>
-    public Task DropAheadAsync() => (_ahead, _hasUncommitted) switch
-    {
-        (null, _) => Task.CompletedTask,
-        (_, false) => CloseAsync(),
-        _ => throw new SinkException("The feed has returned to its checkpoint."),
-    };
-
-    public Task RollBackAsync()
-    {
-        _hasUncommitted = false;
-        return CloseAsync(aborts: true);
-    }
-
-    /// <summary>Call it when every message that was ever sent has been confirmed.</summary>
-    public void ForgetLateRequests() => _isInDoubt = false;
-
-    public async ValueTask DisposeAsync()
-    {
-        if (_isInDoubt && !_hasUncommitted && _producer is { } producer)
-        {
-            _producer = null;
-            await Blocking.RunAsync(() => _shelf.Keep(_context.Feed, producer, _context.Time)).ConfigureAwait(false);
-        }
-
-        await CloseAsync(aborts: _hasUncommitted).ConfigureAwait(false);
-        if (_topics is not null)
-        {
-            await _topics.DisposeAsync().ConfigureAwait(false);
-        }
-    }
-
-    private Flight Start(Round round, CancellationToken cancel) =>
-        new(round, _context.Time.GetTimestamp(), Open().SendAsync(round, _context.RequireSession, cancel));
-
-    /// <returns>What was sent. If the round has stopped early, that includes the overlapping round, so the caller
-    /// never has to recover with messages in flight.</returns>
-    private async Task<List<Parcel>> FinishAsync(Flight flight)
-    {
-        await CallAsync(_ => flight.Sending).ConfigureAwait(false);
-        if (flight.Round.IsConfirmed || _ahead is not { } ahead)
-        {
-            return flight.Round.Sent;
-        }
-
-        _ahead = null;
-        await CallAsync(_ => ahead.Sending).ConfigureAwait(false);
-        return [.. flight.Round.Sent, .. ahead.Round.Sent];
-    }
-
-    private void Answered(long bytes, Flight flight, bool hadFollower)
-    {
-        // A round that stopped with the one before it may have sent nothing, which says nothing about the link.
-        if (bytes is 0)
-        {
-            return;
-        }
-
-        TimeSpan time = _context.Time.GetElapsedTime(flight.Began);
-        HadSparseRound |= _pace.Answered(flight.Round, bytes, time, hadFollower);
-        _mayOverlap = _pace.IsFast;
-        Open().Log.Forget();
-        _context.Answered(0);
-    }
-
     /// <summary>Returns if the next round should follow at once.</summary>
-    private async Task RecoverAsync(
-        List<Parcel> round, Parcel blamed, ClientLog log, TopicKeeper topics, CancellationToken cancel)
+    private async Task RecoverAsync(Round round, Parcel blamed, Producer producer, CancellationToken stop)
     {
-        bool hadFollowers = Queue.HasFollowers;
-        bool hasAdvanced = Queue.Settle(round, blamed);
+        QueuedBatch batch = blamed.Batch!;
+        Topics.Confirmed(batch.Parcels!.FindAll(one => one.IsDone));
         NoteOvertaking(round);
-        if (round.Exists(one => Refusals.IsTimeOut(one.Failure)))
+        if (round.Failed.Exists(one => Refusals.IsTimeOut(one.Failure)))
         {
-            _pace.TimedOut(round.Sum(one => one.Size));
+            _allowance.TimedOut();
             _isInDoubt = true;
         }
 
-        if (_options.HasFence || log.Fatal is not null)
+        if (_options.HasFence || producer.Log.Fatal is not null || round.Failed.Exists(producer.HasLostTopicOf))
         {
-            await CloseAsync(aborts: _options.HasFence).ConfigureAwait(false);
+            await CloseAsync().ConfigureAwait(false);
         }
 
-        await topics.ClarifyAsync(blamed, cancel).ConfigureAwait(false);
-        SinkException refusal = Refusals.Of(blamed, _context.Spec, log, topics.Written);
-        if (_hasUncommitted)
-        {
-            throw refusal;
-        }
-
+        (batch.IsAlone, batch.SuspectTopic) = (true, _options.HasFence ? blamed.Topic : null);
+        await Topics.ClarifyAsync(blamed, stop).ConfigureAwait(false);
         if (blamed.IsWatermark && Refusals.IsMissing(blamed.Failure))
         {
-            Queue.DropWatermarks(blamed.Topic);
-            _broadcasts.ForgetPartitions();
+            DropWatermarks(blamed.Topic);
             return;
         }
 
-        bool continues = refusal switch
-        {
-            // The cause may lie in the next batch, which must not fail this one. The next round leaves it out.
-            { IsFinal: true } when hadFollowers => true,
-            { IsTooLarge: true } => Queue.Narrow(round, blamed) || _tryCut(blamed),
-            _ when blamed.Failure?.Code is ErrorCode.InvalidRecord => Queue.Isolate(round),
-            _ => hasAdvanced && !refusal.IsFinal,
-        };
-        if (!continues)
+        SinkException refusal = Refusals.Of(blamed, _context.Spec, producer.Log, Topics.Written);
+        if (refusal.IsFinal ? !TryNarrow(round, blamed, refusal)
+            : batch == _window.FirstPending() && batch.Remaining == batch.RemainingBeforeRound)
         {
             throw refusal;
+        }
+
+        if (!refusal.IsFinal)
+        {
+            _context.Retries(refusal.Finding);
+        }
+    }
+
+    /// <summary>A broker rejects a whole record batch for its size or for one invalid message, and the operator must
+    /// not be told to skip another one.</summary>
+    /// <returns>False if the cause is the blamed message itself.</returns>
+    private bool TryNarrow(Round round, Parcel blamed, SinkException refusal)
+    {
+        if (refusal.IsTooLarge && round.Messages > 1)
+        {
+            long bytes = round.Failed.Where(one => one.Queue == blamed.Queue).Sum(one => one.Size);
+            _caps = (_caps.Count < Limits.CachedTables ? _caps : _caps.Clear()).SetItem(blamed.Topic, bytes / 2);
+            return true;
+        }
+
+        if (round.Batches > 1)
+        {
+            round.Failed.ForEach(one => one.Batch!.IsAlone = true);
+            return true;
+        }
+
+        if (blamed.Failure?.Code is ErrorCode.InvalidRecord && round.Messages > 1)
+        {
+            blamed.Batch!.MostMessages = (int)(round.Messages / 2);
+            return true;
+        }
+
+        return refusal.IsTooLarge && _encoder.TryCut(blamed);
+    }
+
+    /// <summary>A topic that was deleted has no consumer that waits for them.</summary>
+    private void DropWatermarks(string topic)
+    {
+        _broadcasts.ForgetPartitions();
+        for (QueuedBatch? batch = _window.FirstPending(); batch?.Parcels is { } parcels;
+            batch = _window.FirstPending(batch.Number + 1))
+        {
+            batch.SuspectTopic = null;
+            _window.Done(parcels.FindAll(one =>
+                one is { IsWatermark: true, IsDone: false } && one.Topic.Equals(topic, StringComparison.Ordinal)));
         }
     }
 
     /// <summary>Reports what <see cref="ExpiryGuard"/> could not prevent, because the process had stalled or the client
     /// cannot pause.</summary>
-    private void NoteOvertaking(List<Parcel> round)
+    private void NoteOvertaking(Round round)
     {
-        if (!_options.HasFence && round.Find(one => one is { Failure: null, IsDone: false }) is { } early)
+        if (!_options.HasFence && round.Failed.Find(one => one.Failure is null) is { } early)
         {
             string reason = $"A message in {early.Topic} may have arrived before an earlier one with the same key. "
                 + "Both are sent again in order. Set sink.transactional.id to prevent this.";
@@ -251,66 +296,35 @@ internal sealed class RoundSender : IAsyncDisposable
         }
     }
 
-    /// <summary>A round that is cut short ends the producer, which must not send the rest when the feed has moved.
-    /// </summary>
-    private async Task CallAsync(Func<Producer, Task> call)
-    {
-        Producer producer = Open();
-        try
-        {
-            await call(producer).ConfigureAwait(false);
-        }
-        catch (KafkaException failure)
-        {
-            SinkException refusal = Refusals.Of(failure.Error, producer.Log);
-            await CloseAsync().ConfigureAwait(false);
-            throw refusal;
-        }
-        catch
-        {
-            await CloseAsync().ConfigureAwait(false);
-            throw;
-        }
-    }
-
-    /// <summary>librdkafka ignores the leaders of a recreated topic, because their epochs begin at 0 again, so only a
-    /// new producer can write to it. With a fence, the first failure replaces the producer anyway.</summary>
-    private async Task<Producer> OpenForRoundAsync(int recreations)
-    {
-        if (!_options.HasFence && (Open().Log.HasLostTopic || recreations != _handledRecreations))
-        {
-            _mayOverlap = false;
-            if (_ahead is null)
-            {
-                _handledRecreations = recreations;
-                await CloseAsync().ConfigureAwait(false);
-            }
-        }
-
-        return Open();
-    }
-
     private Producer Open()
     {
-        if (_producer is null && _shelf.Take(_context.Feed, _options) is { } kept)
+        if (_producer is { } open)
         {
-            (_producer, _isInDoubt) = (kept, true);
+            return open;
         }
 
-        return _producer ??= new Producer(_options, _context.Time);
+        Producer? kept = _shelf.Take(_context.Feed, _options);
+        Producer producer = _producer = kept ?? new Producer(_options, _context.Time);
+        _isInDoubt |= kept is not null;
+        if (_wasAnswered)
+        {
+            producer.Log.Answered();
+        }
+
+        if (!producer.ClientName.Equals(_clientName, StringComparison.Ordinal))
+        {
+            _context.Uses(_clientName = producer.ClientName);
+        }
+
+        return producer;
     }
 
-    private async Task CloseAsync(bool aborts = false)
+    private async Task CloseAsync()
     {
-        (Task ahead, _ahead) = (_ahead?.Sending ?? Task.CompletedTask, null);
-        if (Interlocked.Exchange(ref _producer, null) is { } producer)
+        if (_producer is { } producer)
         {
-            await Blocking.RunAsync(aborts ? producer.Abort : producer.Dispose).ConfigureAwait(false);
+            _producer = null;
+            await Blocking.RunAsync(producer.Dispose).ConfigureAwait(false);
         }
-
-        // It was not settled, so its messages are sent again.
-        await ahead.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
-
-    private sealed record Flight(Round Round, long Began, Task Sending);
 }

@@ -40,10 +40,6 @@ internal sealed class TopicKeeper : IAsyncDisposable
     /// <summary>How often a topic or the cluster was found with another id.</summary>
     public int Recreations => Volatile.Read(ref _recreations);
 
-    /// <summary>Whether <see cref="PrepareAsync"/> has nothing to do.</summary>
-    public bool IsPrepared(List<Parcel> round) =>
-        !_watching.IsFaulted && (_context.Spec.Sink.NewTopics is null || !round.Exists(MayNeedTopic));
-
     /// <summary>A topic whose last attempt has failed is looked for again: it may have been deleted.</summary>
     /// <exception cref="SinkException">One is missing, and cannot be created.</exception>
     public async Task PrepareAsync(List<Parcel> round, CancellationToken cancel)

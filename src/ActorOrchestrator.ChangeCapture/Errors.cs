@@ -251,6 +251,11 @@ internal static class Errors
                 + "The feed has sent both again, in order.",
             "Check consumers that deduplicate by id. Set sink.transactional.id to prevent it."),
         new(
+            "AO-CAP-8218",
+            "A Kafka broker throttles the feed.",
+            "The feed's user or client.id has reached a quota. The feed only slows down, and its delay may grow.",
+            "If the delay is too long, raise the quota, or set sink.compression.type."),
+        new(
             "AO-CAP-8301",
             "There is no such feed.",
             "It was removed, or belongs to another cluster.",

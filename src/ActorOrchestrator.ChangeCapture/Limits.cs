@@ -15,7 +15,8 @@ internal static class Limits
     /// <summary>Attempts of a command whose key others change at the same time.</summary>
     public const int CommandAttempts = 10;
 
-    /// <summary>Reading stops when a batch has this many changes. Two batches are in memory.</summary>
+    /// <summary>Reading stops when a batch has this many changes. Two batches are in memory, and Kafka's window.
+    /// </summary>
     public const int BatchChanges = 4_096;
 
     /// <summary>Or this size; also that of a chunk of a snapshot.</summary>
@@ -24,6 +25,10 @@ internal static class Limits
     /// <summary>A change of this size weighs as much as one more change, so that one amount stands for both limits.
     /// </summary>
     public const int WeightBytes = BatchBytes / BatchChanges;
+
+    /// <summary>Of the messages that wait for Kafka, unless the feed's file sets it; the default of Java's producer.
+    /// </summary>
+    public const int WindowBytes = 32 << 20;
 
     /// <summary>Chunks of a snapshot that wait for a feed that is behind; each change is looked up in all of them.
     /// </summary>
@@ -102,6 +107,12 @@ internal static class Limits
 
     /// <summary>A sink that is silent for longer, and for twice its usual time, is a warning.</summary>
     public static readonly TimeSpan SlowSink = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long a sink with a queue may take between two answers, such as two commits to Kafka.</summary>
+    public static readonly TimeSpan QueuedAnswer = TimeSpan.FromSeconds(4);
+
+    /// <summary>How long the status still says that a sink was throttled, which happens in bursts.</summary>
+    public static readonly TimeSpan ThrottleNote = TimeSpan.FromSeconds(15);
 
     /// <summary>How long a feed that stops waits for its last write; well within a drain's 30 s.</summary>
     public static readonly TimeSpan LastWrite = TimeSpan.FromSeconds(10);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using System.Text.Json;
 using Confluent.Kafka;
 using Message = ActorOrchestrator.ChangeCapture.Messages.Message;
 
@@ -8,6 +9,8 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// <summary>The producer of Confluent.Kafka, for whatever <see cref="NativeClient.TryCreate"/> declines.</summary>
 internal sealed class ConfluentClient : IProducerClient
 {
+    private const int StatisticsMilliseconds = 2_000;
+
     private readonly IProducer<byte[]?, byte[]?> _producer;
     private readonly PartitionCounts _counts;
     private readonly Action<Parcel> _report;
@@ -26,8 +29,12 @@ internal sealed class ConfluentClient : IProducerClient
             EnableBackgroundPoll = false,
             DeliveryReportFields = "none",
         };
+
+        // This client shows throttle times only in its statistics.
+        config.StatisticsIntervalMs ??= StatisticsMilliseconds;
         ProducerBuilder<byte[]?, byte[]?> builder = new ProducerBuilder<byte[]?, byte[]?>(config)
             .SetErrorHandler((_, error) => log.Take(error))
+            .SetStatisticsHandler((_, json) => log.Throttled(LongestThrottle(json)))
             .SetLogHandler((_, line) => log.Take(line));
         _producer =
             ClientLog.Build((options.ChoosesPartitions ? builder.SetDefaultPartitioner(Choose) : builder).Build);
@@ -70,7 +77,8 @@ internal sealed class ConfluentClient : IProducerClient
 
     public void Wait(TimeSpan timeout)
     {
-        _producer.Flush(timeout);
+        // A flush of nothing returns at once.
+        _ = _unreported is 0 ? _producer.Poll(timeout) : _producer.Flush(timeout);
         if (_unreported is 0)
         {
             _hashes.Clear();
@@ -100,6 +108,14 @@ internal sealed class ConfluentClient : IProducerClient
     public void AbortTransaction(TimeSpan timeout) => _producer.AbortTransaction(timeout);
 
     public void Dispose() => _producer.Dispose();
+
+    private static TimeSpan LongestThrottle(string statistics)
+    {
+        using var document = JsonDocument.Parse(statistics);
+        return TimeSpan.FromMilliseconds(document.RootElement.GetProperty("brokers").EnumerateObject()
+            .Select(broker => broker.Value.GetProperty("throttle").GetProperty("max").GetInt64())
+            .DefaultIfEmpty().Max());
+    }
 
     private static Message<byte[]?, byte[]?> RecordOf(Message message)
     {

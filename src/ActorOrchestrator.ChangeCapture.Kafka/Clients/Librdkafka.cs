@@ -57,6 +57,10 @@ internal static unsafe partial class Librdkafka
     [LibraryImport(Name, EntryPoint = "rd_kafka_conf_set_log_cb")]
     public static partial void ConfSetLogCb(nint conf, delegate* unmanaged<nint, int, nint, nint, void> callback);
 
+    [LibraryImport(Name, EntryPoint = "rd_kafka_conf_set_throttle_cb")]
+    public static partial void ConfSetThrottleCb(
+        nint conf, delegate* unmanaged<nint, nint, int, int, nint, void> callback);
+
     [LibraryImport(Name, EntryPoint = "rd_kafka_conf_get_default_topic_conf")]
     public static partial nint ConfGetDefaultTopicConf(nint conf);
 

@@ -189,6 +189,10 @@ internal sealed unsafe class NativeClient : IProducerClient
         OwnerOf(opaque)._log.Take(ErrorOf(handle, (ErrorCode)code, TextOf(reason)));
 
     [UnmanagedCallersOnly]
+    private static void OnThrottle(nint handle, nint brokerName, int broker, int milliseconds, nint opaque) =>
+        OwnerOf(opaque)._log.Throttled(TimeSpan.FromMilliseconds(milliseconds));
+
+    [UnmanagedCallersOnly]
     private static void OnLog(nint handle, int level, nint facility, nint text)
     {
         // The lines about loading plugins come before there is a client.
@@ -234,6 +238,7 @@ internal sealed unsafe class NativeClient : IProducerClient
         Librdkafka.ConfSetDrMsgCb(conf, &OnReport);
         Librdkafka.ConfSetErrorCb(conf, &OnError);
         Librdkafka.ConfSetLogCb(conf, &OnLog);
+        Librdkafka.ConfSetThrottleCb(conf, &OnThrottle);
 
         // It exists, because acks is an option of topics.
         nint topicConf = Librdkafka.ConfGetDefaultTopicConf(conf);

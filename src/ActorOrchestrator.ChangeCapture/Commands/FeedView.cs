@@ -85,6 +85,9 @@ public sealed record FeedView(string Name, FeedState State)
     /// <inheritdoc cref="LogExpiry.DeadlineOf"/>
     internal DateTimeOffset? LogExpiresAt { get; init; }
 
+    /// <summary>Whether its capture has not confirmed a pause yet, which may wait for the sink.</summary>
+    internal bool IsPausing { get; init; }
+
     /// <summary>Whether it stands until a person acts.</summary>
     internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker || IsHeld;
 
@@ -125,13 +128,16 @@ public sealed record FeedView(string Name, FeedState State)
         }
 
         bool isStopped = feed.Paused && capture is null;
+        bool isPausing = feed.Paused && capture is not null;
         bool hasCaptures = snapshot.All(keys.Captures).Any();
         return view with
         {
+            IsPausing = isPausing,
             HasNoWorker = !isStopped && !hasCaptures,
             State = isStopped ? FeedState.Stopped : FeedState.Pending,
-            Code = isStopped ? null : "AO-CAP-8303",
+            Code = isStopped || isPausing ? null : "AO-CAP-8303",
             Reason = isStopped ? null
+                : isPausing ? $"The feed is pausing; {capture} has not confirmed that yet."
                 : capture is not null ? $"{capture} has not answered yet."
                 : hasCaptures ? FeedLabels.DescribeWait(feed)
                 : "No capture is running.",
@@ -150,7 +156,7 @@ public sealed record FeedView(string Name, FeedState State)
             Code = isLate ? expiry?.Code : status.Code,
             Reason = isLate ? expiry?.Reason : status.Reason,
             Since = isLate ? null : status.Since,
-            NextTry = status.NextTry,
+            NextTry = status.NextTry > now ? status.NextTry : null,
             Delay = TimeSpan.FromSeconds(Math.Floor(Math.Max(0, (now - status.BehindSince)?.TotalSeconds ?? 0))),
             KeepsLog = status.KeepsLogSeconds is > 0 and <= uint.MaxValue and long seconds
                 ? TimeSpan.FromSeconds(seconds)

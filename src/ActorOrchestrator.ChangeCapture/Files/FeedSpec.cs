@@ -203,6 +203,9 @@ internal sealed class SinkSpec
 
     /// <summary>How Kafka's missing topics are created; null leaves that to the brokers.</summary>
     public NewTopics? NewTopics { get; init; }
+
+    /// <summary>Of the messages that wait for Kafka.</summary>
+    public long WindowBytes { get; init; } = Limits.WindowBytes;
 }
 
 /// <param name="Partitions">-1 for the brokers' default.</param>

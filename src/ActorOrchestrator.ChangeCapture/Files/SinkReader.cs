@@ -44,10 +44,18 @@ internal static class SinkReader
             options["readers"] = fields.Choice("readers", "default", "group");
         }
 
+        long window = type is SinkSpec.Kafka ? fields.Number("window-bytes", Limits.WindowBytes, 64 << 10, 1 << 30) : 0;
         NewTopics? topics = type is SinkSpec.Kafka ? ReadKafka(fields, format, options) : null;
         ImmutableDictionary<string, string> others = type is SinkSpec.File or SinkSpec.Http ? [] : Others(fields);
         fields.End();
-        return new SinkSpec { Type = type, Options = others.AddRange(options), Hook = hook, NewTopics = topics };
+        return new SinkSpec
+        {
+            Type = type,
+            Options = others.AddRange(options),
+            Hook = hook,
+            NewTopics = topics,
+            WindowBytes = window,
+        };
     }
 
     private static ImmutableDictionary<string, string> Others(Fields fields, bool areHeaders = false)

@@ -26,7 +26,8 @@ internal static class FeedAlerts
 
     private static IEnumerable<Alert> AlertsOf(FeedView feed, DateTimeOffset now)
     {
-        if (feed is { State: FeedState.Failed or FeedState.Warning or FeedState.Pending, Code: not LogExpiry.Code })
+        if (feed is { State: FeedState.Failed or FeedState.Warning or FeedState.Pending, Code: not LogExpiry.Code }
+            && !feed.IsPausing)
         {
             string text = feed.HasNoWorker
                 ? "There is no worker. Start one with `ao node --with cdc`."

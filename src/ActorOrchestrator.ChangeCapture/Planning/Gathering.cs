@@ -116,4 +116,8 @@ internal sealed class Gathering
 /// <param name="Weight">Theirs.</param>
 /// <param name="After">The last cursor that they complete; null for none.</param>
 /// <param name="Oldest">When the first one happened.</param>
-internal sealed record Batch(Change[] Changes, long Weight, Cursor? After, DateTimeOffset Oldest);
+internal sealed record Batch(Change[] Changes, long Weight, Cursor? After, DateTimeOffset Oldest)
+{
+    /// <summary>The timestamp at which a sink got it ahead of its write; null if none did.</summary>
+    public long? QueuedAt { get; init; }
+}

@@ -7,57 +7,28 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// <param name="first">The amount before the first answer.</param>
 /// <param name="most">The largest amount.</param>
 /// <param name="deadline">After this time an answer is no longer waited for.</param>
-/// <param name="fixedCost">Null for a receiver whose fastest answer shows all of that cost.</param>
-internal sealed class Pace(long least, long first, long most, TimeSpan deadline, FixedCost? fixedCost = null)
+internal sealed class Pace(long least, long first, long most, TimeSpan deadline)
 {
     private const int Growth = 4;
 
-    /// <summary>A feed that stops still completes such a write if its link has become three times slower.</summary>
-    private static readonly TimeSpan SparseTarget = Limits.LastWrite / 4;
-
     private TimeSpan? _fastest;
     private long _amount = first;
-    private bool _wasSparse;
 
     /// <summary>Any thread may read it.</summary>
     public long Amount => Volatile.Read(ref _amount);
 
     /// <summary>How long an answer should take.</summary>
-    public TimeSpan Target => LeastTime is var fastest && fastest >= deadline
+    public TimeSpan Target => _fastest.GetValueOrDefault() is var fastest && fastest >= deadline
         ? 2 * fastest
         : TimeSpan.FromTicks(Math.Min(
-            Math.Max(LeastTarget.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
+            Math.Max(Limits.StatusInterval.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
 
-    private TimeSpan LeastTarget => _wasSparse ? SparseTarget : Limits.StatusInterval;
-
-    // An estimate can be wrong, so it never moves the target close to the deadline.
-    private TimeSpan LeastTime => TimeSpan.FromTicks(Math.Max(
-        _fastest.GetValueOrDefault().Ticks, Math.Min(fixedCost?.Estimate.Ticks ?? 0, deadline.Ticks / 3)));
-
-    public void Answered(long amount, TimeSpan time, AnswerKind kind = AnswerKind.Plain)
+    public void Answered(long amount, TimeSpan time)
     {
-        _wasSparse = kind is AnswerKind.Sparse;
-        if (kind is AnswerKind.Overlapped)
-        {
-            fixedCost?.Reset();
-        }
-        else
-        {
-            fixedCost?.Answered(amount, time);
-        }
-
         // The least amount shows what the way costs today, which may be more than it once did.
-        TimeSpan own = kind is AnswerKind.Overlapped ? time / 2 : time;
-        _fastest = amount <= least || !(own >= _fastest) ? own : _fastest;
+        _fastest = amount <= least || !(time >= _fastest) ? time : _fastest;
         long fits = (long)(amount * (time * Growth <= Target ? Growth : Target / time));
-        Set(time > Target ? Math.Min(Amount, fits) : Math.Max(Amount, fits));
+        Volatile.Write(
+            ref _amount, Math.Clamp(time > Target ? Math.Min(Amount, fits) : Math.Max(Amount, fits), least, most));
     }
-
-    public void TimedOut(long amount)
-    {
-        fixedCost?.Reset();
-        Set(Math.Min(Amount, amount) / Growth);
-    }
-
-    private void Set(long amount) => Volatile.Write(ref _amount, Math.Clamp(amount, least, most));
 }

@@ -8,6 +8,11 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// clock. Its own durations are on the monotonic one, and only what it stores is on the wall clock.</summary>
 internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
 {
+    public static readonly Finding Throttling =
+        new("AO-CAP-8218", "A Kafka broker throttles this feed, which has reached a quota.");
+
+    private static readonly string ThrottleNote = $"{Throttling}";
+
     private readonly Lock _gate = new();
     private StatusRecord _status = inherited with { ChangesPerSecond = 0 };
     private (Finding Why, DateTimeOffset? NextTry)? _source;
@@ -16,6 +21,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     private (TimeSpan At, long Changes) _counted = (began, inherited.Changes);
     private (TimeSpan At, DateTimeOffset Oldest, TimeSpan Patience)? _writing;
     private (TimeSpan At, DateTimeOffset Time)? _lastRead;
+    private TimeSpan? _throttledUntil;
     private bool _isReading;
 
     /// <summary>That of the current attempt. Texts pass it on their way in: a password may have changed by the time
@@ -85,6 +91,10 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         _status = _status with { Changes = _status.Changes + changes };
     });
 
+    /// <summary>The sink is told to wait that much longer, which is no sign that it hangs.</summary>
+    public void Throttled(TimeSpan elapsed, TimeSpan time) =>
+        With(() => _throttledUntil = (_throttledUntil > elapsed ? _throttledUntil : elapsed) + time);
+
     /// <summary>The sink has the batch, but has not committed it.</summary>
     public void Taken() => With(() => _writing = null);
 
@@ -132,6 +142,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
                 Reason = why is null ? null : string.Concat(why.Reason.EnumerateRunes().Take(Limits.ReasonChars)),
                 Since = state == _status.State && _status.Since != default ? _status.Since : now,
                 NextTry = nextTry,
+                Notes = NotesAt(elapsed),
                 ResolvedTs = Math.Max(resolvedTs, _status.Checkpoint.Ts),
                 BehindSince = BehindSince(now, elapsed),
                 ChangesPerSecond =
@@ -141,6 +152,12 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
             return _status;
         }
     }
+
+    private ImmutableArray<string> NotesAt(TimeSpan elapsed) =>
+        !(_end is null && elapsed - _throttledUntil < Limits.ThrottleNote)
+            ? _status.Notes.Remove(ThrottleNote, StringComparer.Ordinal)
+        : _status.Notes.Contains(ThrottleNote, StringComparer.Ordinal) ? _status.Notes
+        : _status.Notes.Add(ThrottleNote);
 
     private StatusRecord Moved(Progress progress)
     {
@@ -158,6 +175,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         : (_isReading ? _sink ?? _source : _source ?? _sink) is { } trouble
             ? (FeedState.Warning, (Finding?)trouble.Why, trouble.NextTry)
         : _isReading && elapsed - _writing?.At >= _writing?.Patience
+            && !(elapsed - _throttledUntil < _writing?.Patience)
             ? (FeedState.Warning, SlowWrite(), null)
         : (_isReading ? FeedState.Normal : FeedState.Pending, (Finding?)null, (DateTimeOffset?)null);
 

@@ -26,6 +26,9 @@ internal static partial class CaptureLog
     [LoggerMessage(8007, LogLevel.Information, "Feed {Feed} was handed over to {Capture}.")]
     public static partial void HandedOver(this ILogger log, string feed, string capture);
 
+    [LoggerMessage(8012, LogLevel.Information, "Feed {Feed} sends with {Client}.")]
+    public static partial void SinkUses(this ILogger log, string feed, string client);
+
     [LoggerMessage(8010, LogLevel.Warning, "Feed {Feed} could not deliver a batch to the application.")]
     public static partial void HandlerFailed(this ILogger log, string feed, Exception failure);
 

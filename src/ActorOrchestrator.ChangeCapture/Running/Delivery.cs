@@ -10,7 +10,7 @@ using ActorOrchestrator.ChangeCapture.Sources;
 namespace ActorOrchestrator.ChangeCapture.Running;
 
 /// <summary>Moves changes from a source to a sink. One batch gathers while the one before is written, so nothing waits
-/// for a timer.</summary>
+/// for a timer. A sink with a queue gets further batches ahead of their writes.</summary>
 internal sealed class Delivery(
     CaptureScope scope, FeedSpec spec, SinkWriter writer, StatusBoard board, TopicOwners topics, Func<Cursor> stored)
 {
@@ -22,8 +22,8 @@ internal sealed class Delivery(
     private volatile TaskCompletionSource<TaskCompletionSource> _commit = new();
     private Gathering _gathered = new();
 
-    // A full batch that the sink is preparing. It counts as gathered, so there are still two batches in memory.
-    private Batch? _next;
+    // Batches that the sink has got, and that are not being written yet.
+    private readonly LinkedList<Batch> _queued = [];
     private TransactionMarks? _marks;
     private Boundaries? _boundaries;
     private SentMark? _sent;
@@ -34,9 +34,12 @@ internal sealed class Delivery(
     public bool SendsSignals => _signals.AreSent;
 
     /// <summary>The weight of a batch, which a chunk of a snapshot should not pass.</summary>
-    public int Room => (int)writer.Pace.Amount;
+    public int Room => writer.BatchWeight;
 
     private bool NeedsReview => writer.Handlers?.Schema?.NewStatement is not null;
+
+    /// <summary>Encoding a very large row early would raise the peak memory by its size.</summary>
+    private bool MayQueue => _gathered.Weight is > 0 and <= 2 * Limits.BatchChanges;
 
     /// <summary>Lets a sink that commits do so between two writes. Any thread may ask; it may never complete.</summary>
     public Task CommitAsync()
@@ -55,7 +58,6 @@ internal sealed class Delivery(
         while (!stop.IsCancellationRequested && !NeedsReview)
         {
             (_gathered, _marks, _sent) = (new Gathering(), TransactionMarks.For(spec), board.Status.Sent);
-            _next = null;
             if (writer.Handlers is { } handlers)
             {
                 ImmutableArray<QualifiedName> tables = await source.TablesAsync(stop).ConfigureAwait(false);
@@ -87,7 +89,7 @@ internal sealed class Delivery(
         {
             while (!stop.IsCancellationRequested)
             {
-                if (write is null && (_commit.Task.IsCompleted || _next is not null || !_gathered.IsEmpty))
+                if (write is null && (_commit.Task.IsCompleted || _queued.Count > 0 || !_gathered.IsEmpty))
                 {
                     write = WriteAsync(ending.Token, cut.Token);
                 }
@@ -108,12 +110,19 @@ internal sealed class Delivery(
                     return;
                 }
 
-                PrepareNext();
-                bool mayRead = _next is null && _gathered.Weight < Room && !NeedsReview;
+                bool mayRead = _gathered.Weight < Room && !NeedsReview;
                 read ??= mayRead ? pieces.MoveNextAsync().AsTask() : null;
                 if (read is not { IsCompleted: true })
                 {
-                    await Task.WhenAny(read ?? stopped, (Task?)write ?? _commit.Task, stopped).ConfigureAwait(false);
+                    Task? room = MayQueue ? writer.Queue?.Room : null;
+                    if (room is { IsCompleted: true })
+                    {
+                        _queued.AddLast(TakeBatch());
+                        continue;
+                    }
+
+                    await Task.WhenAny(read ?? stopped, (Task?)write ?? _commit.Task, room ?? stopped, stopped)
+                        .ConfigureAwait(false);
                 }
                 else if (write is not null && read.Exception?.InnerException is FeedException { IsFinal: true })
                 {
@@ -152,26 +161,34 @@ internal sealed class Delivery(
 
     private async Task FinishAsync(Task<bool>? write, CancellationToken ending, CancellationToken cut)
     {
-        await (write ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        bool isWritten = write is null || (write.IsCompletedSuccessfully && await write.ConfigureAwait(false));
-        if (isWritten && _next is { } next && writer.Preparer!.HasBegunNext)
+        while (_queued.Last?.Value is { } newest && (newest.Changes is [] || writer.Queue!.TryWithdrawNewest()))
         {
-            // Otherwise the next run would send its first part again.
-            await writer.WriteAsync(next, ending, cut).ConfigureAwait(false);
+            _queued.RemoveLast();
+        }
+
+        await (write ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (write is null || (write.IsCompletedSuccessfully && await write.ConfigureAwait(false)))
+        {
+            // These are partly sent, and the next run would repeat that part.
+            foreach (Batch begun in _queued)
+            {
+                await writer.WriteAsync(begun, ending, cut).ConfigureAwait(false);
+            }
         }
 
         await writer.CommitAsync(ending, cut).ConfigureAwait(false);
     }
 
-    private void PrepareNext()
+    private Batch TakeBatch()
     {
-        // Encoding a very large row early would raise the peak memory by its size.
-        bool isOversized = _gathered.Weight > 2 * Limits.BatchChanges;
-        if (_gathered.Weight >= Room && !isOversized && _next is null && writer.Preparer is { } sink)
+        Batch batch = _gathered.Take(Room, writer.CutsTransactions);
+        if (batch.Changes is [] || writer.Queue is not { } sink)
         {
-            _next = _gathered.Take(Room, writer.CutsTransactions);
-            sink.Prepare(_next.Changes);
+            return batch;
         }
+
+        sink.Enqueue(batch.Changes);
+        return batch with { QueuedAt = scope.Time.GetTimestamp() };
     }
 
     private Task<bool> WriteAsync(CancellationToken ending, CancellationToken cut)
@@ -181,9 +198,13 @@ internal sealed class Delivery(
             return CommitAsync(ending, cut);
         }
 
-        Batch batch = _next ?? _gathered.Take(Room, writer.CutsTransactions);
-        _next = null;
-        return writer.WriteAsync(batch, ending, cut);
+        if (_queued.First is not { } oldest)
+        {
+            return writer.WriteAsync(TakeBatch(), ending, cut);
+        }
+
+        _queued.Remove(oldest);
+        return writer.WriteAsync(oldest.Value, ending, cut);
     }
 
     private async Task<bool> CommitAsync(CancellationToken ending, CancellationToken cut)

@@ -10,6 +10,7 @@ internal sealed class FeedMeters : IDisposable
     private readonly Meter _meter;
     private readonly Counter<long> _changes;
     private readonly Histogram<double> _writes;
+    private readonly Counter<double> _throttled;
 
     public FeedMeters(string cluster)
     {
@@ -18,6 +19,8 @@ internal sealed class FeedMeters : IDisposable
             "actororchestrator.feed.changes", "{change}", "Changes that are durable in the sink.");
         _writes = _meter.CreateHistogram<double>(
             "actororchestrator.feed.write.duration", "s", "Time until a batch is durable, retries included.");
+        _throttled = _meter.CreateCounter<double>(
+            "actororchestrator.feed.throttled", "s", "Time for which Kafka's brokers have throttled the feed.");
         _meter.CreateObservableGauge(
             "actororchestrator.feed.delay",
             () => Feeds.Select(feed => new Measurement<double>(feed.Delay.TotalSeconds, Tag(feed.Name))),
@@ -43,6 +46,8 @@ internal sealed class FeedMeters : IDisposable
         _changes.Add(changes, Tag(feed));
         _writes.Record(took.TotalSeconds, Tag(feed));
     }
+
+    public void Throttled(string feed, TimeSpan time) => _throttled.Add(time.TotalSeconds, Tag(feed));
 
     public void Dispose() => _meter.Dispose();
 

@@ -162,6 +162,8 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             Ids = board.Status.SinkIds,
             Remember = ids => board.Change(status => status with { SinkIds = ids }),
             Note = note => Note(board, note),
+            Retries = why => _journal.SinkFailed(spec.Redactor.Redact(why)),
+            Uses = client => scope.Log.SinkUses(order.Name, client),
         };
         IChangeSink sink = Make(context);
         await using (sink.ConfigureAwait(false))

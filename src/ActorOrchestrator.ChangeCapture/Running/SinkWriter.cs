@@ -12,12 +12,10 @@ internal sealed class SinkWriter
     private readonly IChangeSink _sink;
     private readonly StatusBoard _board;
     private readonly string _file;
+    private readonly Pace _pace;
     private RetryPace _retries = new();
     private (Progress Progress, DateTimeOffset Oldest)? _uncommitted;
     private int _answered;
-
-    // How long the next batch may have been on its way already; null if the sink has not begun it.
-    private TimeSpan? _headStart;
 
     /// <param name="scope">The capture.</param>
     /// <param name="feed">The sink's; it reports its answers here from now on.</param>
@@ -28,8 +26,7 @@ internal sealed class SinkWriter
     {
         (_scope, _feed, _sink, _board, _file) = (scope, feed, sink, board, file);
         int least = (sink as IBuiltInSink)?.LeastChanges ?? Limits.FirstChunkRows;
-        FixedCost? fixedCost = sink is IBuiltInSink { HasPartitions: true } ? new() : null;
-        Pace = new Pace(least, least, Limits.BatchChanges, Limits.LastWrite, fixedCost);
+        _pace = new Pace(least, least, Limits.BatchChanges, Limits.LastWrite);
         board.SinkWaitsFor = () => Handlers?.WaitsFor;
         Handlers?.OnSplit = LogHandlerFailure;
         feed.Answered = changes =>
@@ -37,23 +34,30 @@ internal sealed class SinkWriter
             Interlocked.Add(ref _answered, changes);
             board.Answered(Elapsed, changes);
         };
+        feed.Throttled = time =>
+        {
+            scope.Meters?.Throttled(feed.Feed, time);
+            board.Throttled(Elapsed, time);
+        };
     }
 
-    /// <summary>The weight of a batch.</summary>
-    public Pace Pace { get; }
+    /// <summary>The weight of a batch. Any thread may read it.</summary>
+    public int BatchWeight => Queue?.BatchWeight ?? (int)_pace.Amount;
 
     /// <summary>A class of an application keeps getting small transactions whole.</summary>
     public bool CutsTransactions => _sink is IBuiltInSink;
 
-    public bool Commits => _sink is ICommittingSink { NeedsCommit: true };
+    public bool Commits => _sink is ICommittingSink;
 
     /// <summary>Null for any other sink.</summary>
     public HandlerSink? Handlers => _sink as HandlerSink;
 
     /// <summary>Null for any other sink.</summary>
-    public IPreparingSink? Preparer => _sink as IPreparingSink;
+    public IQueueingSink? Queue => _sink as IQueueingSink;
 
     private TimeSpan Elapsed => _scope.Time.GetElapsedTime(0);
+
+    private TimeSpan UsualTime => Queue is null ? _pace.Target : Limits.QueuedAnswer;
 
     /// <param name="batch">May be without changes.</param>
     /// <param name="ending">No further attempt is begun.</param>
@@ -68,13 +72,12 @@ internal sealed class SinkWriter
             return true;
         }
 
-        long began = _scope.Time.GetTimestamp();
+        long began = batch.QueuedAt ?? _scope.Time.GetTimestamp();
         _answered = 0;
         Handlers?.Stopping = ending;
-        _board.Writing(Elapsed, _uncommitted?.Oldest ?? batch.Oldest, Pace.Target);
+        _board.Writing(Elapsed, _uncommitted?.Oldest ?? batch.Oldest, UsualTime);
         for (bool isFirst = true; ; isFirst = false)
         {
-            bool takesBack = Commits;
             try
             {
                 _feed.RequireSession();
@@ -89,7 +92,7 @@ internal sealed class SinkWriter
             catch (Exception failure) when (!cut.IsCancellationRequested)
             {
                 await PauseAfterAsync(failure, ending).ConfigureAwait(false);
-                if (takesBack)
+                if (Commits)
                 {
                     return false;
                 }
@@ -109,7 +112,7 @@ internal sealed class SinkWriter
 
         try
         {
-            _board.Writing(Elapsed, oldest, Pace.Target);
+            _board.Writing(Elapsed, oldest, UsualTime);
             await ((ICommittingSink)_sink).CommitAsync(cut).ConfigureAwait(false);
             Durable(progress);
             return true;
@@ -147,14 +150,9 @@ internal sealed class SinkWriter
     {
         int changes = batch.Changes.Count(change => !change.IsSignal);
         _scope.Meters?.Written(_feed.Feed, changes, time);
-        TimeSpan? headStart = _headStart;
-        _headStart = Preparer is { HasBegunNext: true } ? time : null;
-        if (isFirstAttempt)
+        if (isFirstAttempt && Queue is null)
         {
-            AnswerKind kind = (headStart ?? _headStart) is not null ? AnswerKind.Overlapped
-                : _sink is IBuiltInSink { WasSparse: true } ? AnswerKind.Sparse
-                : AnswerKind.Plain;
-            Pace.Answered(batch.Weight, time + headStart.GetValueOrDefault(), kind);
+            _pace.Answered(batch.Weight, time);
         }
 
         var progress = new Progress(batch.After, SentMark.Of(_file, batch.Changes), changes - _answered);
@@ -189,6 +187,7 @@ internal sealed class SinkWriter
         FeedException why = Explain(failure) is { IsFinal: false } passing ? passing : throw Explain(failure);
         TimeSpan pause = _retries.Next(asked: why.RetryAfter);
         _uncommitted = null;
+        _feed.Retries(why.Finding);
         _board.SinkFailed(why.Finding, _scope.Time.GetUtcNow() + pause);
         return _scope.PauseAsync(pause, ending);
     }

@@ -37,12 +37,6 @@ internal interface IBuiltInSink : IChangeSink
     /// <summary>A batch of fewer changes is not answered sooner.</summary>
     int LeastChanges { get; }
 
-    /// <summary>Whether a batch takes a request for each partition that it touches, however small it is.</summary>
-    bool HasPartitions => false;
-
-    /// <summary>Whether the last write took many almost empty requests, so that a larger one is worth a try.</summary>
-    bool WasSparse => false;
-
     /// <summary>Tells whether it would work, without sending a change.</summary>
     /// <param name="tables">Those of the feed, as far as they are known.</param>
     /// <param name="cancel">Gives up.</param>
@@ -50,24 +44,27 @@ internal interface IBuiltInSink : IChangeSink
     Task<ImmutableArray<Finding>> CheckAsync(ImmutableArray<QualifiedName> tables, CancellationToken cancel);
 }
 
-/// <summary>A sink that can encode its next batch while it writes the current one.</summary>
-internal interface IPreparingSink : IChangeSink
+/// <summary>A sink that sends queued batches ahead of their writes. A write waits for the oldest of them, and nothing
+/// is sent between a failed write and its repetition.</summary>
+internal interface IQueueingSink : IChangeSink
 {
-    /// <summary>Whether the last write may also have sent a part of the prepared batch.</summary>
-    bool HasBegunNext { get; }
+    /// <summary>The weight that a batch should have.</summary>
+    int BatchWeight { get; }
+
+    /// <summary>Completes when it wants another batch.</summary>
+    Task Room { get; }
 
     /// <summary>Returns at once. A failure is thrown when the batch is written.</summary>
-    void Prepare(ReadOnlyMemory<Change> batch);
+    void Enqueue(ReadOnlyMemory<Change> batch);
+
+    /// <summary>Drops the newest batch, unless a part of it was sent. No batch may be queued afterwards.</summary>
+    bool TryWithdrawNewest();
 }
 
 /// <summary>A sink whose writes are durable only after a commit. A failure that is not final takes back all that it
 /// has not committed; a final one only its batch.</summary>
 internal interface ICommittingSink : IChangeSink
 {
-    /// <summary>False while all that it has written is durable. It then counts as an ordinary sink, whose failed batch
-    /// is repeated. Any thread may read it.</summary>
-    bool NeedsCommit => true;
-
     Task CommitAsync(CancellationToken cancel);
 }
 
@@ -151,6 +148,15 @@ public sealed class SinkContext
     /// <summary>Takes the sign that a part of the batch is durable, with the number of its changes if it is known.
     /// </summary>
     internal Action<int> Answered { get; set; } = static _ => { };
+
+    /// <summary>Takes a time for which the receiver refuses to read, because of a quota.</summary>
+    internal Action<TimeSpan> Throttled { get; set; } = static _ => { };
+
+    /// <summary>Takes a failure that is retried, for the log.</summary>
+    internal Action<Finding> Retries { get; init; } = static _ => { };
+
+    /// <summary>Takes the name of the client that sends, for the log.</summary>
+    internal Action<string> Uses { get; init; } = static _ => { };
 
     /// <summary>What an earlier sink of the feed has given to <see cref="Remember"/>.</summary>
     internal ImmutableSortedDictionary<string, string>? Ids { get; init; }

@@ -9,13 +9,14 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Processes;
 
 /// <summary>Goal: with a fence, the last record of each key is its row; without one, the record with the highest
 /// sequence is. In both cases, the first arrivals in a partition are in order. Method: writers on 21 keys, <c>ao</c>
-/// that is killed while the broker holds a request of it, and a slow link that holds and refuses others by a seed.
-/// </summary>
+/// that is killed while the broker holds a request of it, and three brokers with twelve partitions that hold,
+/// refuse and throttle others by a seed.</summary>
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private const int Rows = 21;
     private const int Kills = 2;
+    private const int Partitions = 12;
 
     private static readonly string Ao = Path.Combine(AppContext.BaseDirectory, "ao");
 
@@ -30,12 +31,20 @@ public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServ
         int fate;
         lock (random)
         {
-            fate = random.Next(40);
+            fate = random.Next(120);
         }
 
         await Task.Delay(TimeSpan.FromSeconds((bytes / 2e6) + (fate is 0 ? 7 : 0))).ConfigureAwait(false);
         return fate switch { 1 => ErrorCode.Unknown, 2 or 3 => ErrorCode.NotEnoughReplicas, _ => null };
     };
+
+    private static TimeSpan ThrottleTime(Random random)
+    {
+        lock (random)
+        {
+            return TimeSpan.FromMilliseconds(random.Next(15) is 0 ? random.Next(500) : 0);
+        }
+    }
 
     private static (long Ts, long Number) SequenceOf(JsonElement change) =>
         JsonSerializer.Deserialize<string[]>($"{change.GetProperty("source").GetProperty("sequence")}")
@@ -55,7 +64,9 @@ public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServ
     {
         LocalServer server = fixture.Server;
         await Writers.FillAsync(server, schema, Rows);
-        await using var broker = new TestBroker();
+        var throttles = new Random(random.Next());
+        await using var broker = new TestBroker(brokers: 3) { Throttle = (_, _) => ThrottleTime(throttles) };
+        broker.With(state => state.Create($"{Rig.Feed}.{schema}.t", Partitions));
         await using Rig rig = await Rig.StartAsync(
             $"{Rig.Source(server)}tables: [{schema}.t]\nsink: {{ type: kafka, brokers: '{broker.Address}'"
             + $"{(hasFence ? ", transactional.id: shop" : ", batch.num.messages: 40")} }}");
@@ -90,6 +101,7 @@ public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServ
             && table.SequenceEqual(Fold(broker.Records, key => key.MaxBy(SequenceOf))));
         await Task.WhenAll(late.Select(releaseAsync => releaseAsync()));
 
+        Assert.InRange(broker.Records.DistinctBy(one => one.Partition).Count(), Partitions / 2, Partitions);
         Assert.Equal(table, Fold(broker.Records, key => key.MaxBy(SequenceOf)));
         Assert.Equal(hasFence, table.SequenceEqual(Fold(broker.Records, key => key.Last())));
         Assert.All(

@@ -5,8 +5,8 @@ using Confluent.Kafka;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
 
-/// <summary>Goal: a feed sends a backlog once and in order, although its rounds and transactions span batches. Method:
-/// a real server, and a broker that is slower than it.</summary>
+/// <summary>Goal: a feed sends a backlog once and in order, although its requests and transactions span batches.
+/// Method: a real server, and a broker that is slower than it.</summary>
 [Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class KafkaBacklogTests(FeedServer fixture) : IClassFixture<FeedServer>
 {
@@ -31,15 +31,27 @@ public sealed class KafkaBacklogTests(FeedServer fixture) : IClassFixture<FeedSe
     }
 
     [Fact]
-    public async Task The_batches_of_an_aborted_transaction_are_read_again()
+    public async Task A_throttled_feed_says_so_and_stays_normal()
+    {
+        await using var broker = new TestBroker { Throttle = (_, _) => TimeSpan.FromMilliseconds(100) };
+        await using Rig rig = await StartAsync(broker, "throttled", "batch.num.messages: 2000");
+
+        FeedView feed = await rig.UntilAsync(
+            view => view.Notes.Any(note => note.StartsWith("AO-CAP-8218", StringComparison.Ordinal)));
+
+        Assert.Equal(FeedState.Normal, feed.State);
+        broker.Throttle = (_, _) => TimeSpan.Zero;
+        await AssertCompleteAsync(rig, broker);
+    }
+
+    [Fact]
+    public async Task The_batches_of_an_aborted_transaction_are_sent_again()
     {
         await using var broker = new TestBroker();
         int rejected = 0;
-
-        // A batch takes one request for each partition, so open records in both belong to an earlier batch.
         broker.Before = _ => AnswerAsync(
-            broker.With(state => state.Records.Where(one => one.OpenFor is not null).ToArray()) is var open
-            && open.DistinctBy(one => one.Partition).Count() is 2 && open.Length > 1_000 && ++rejected is 1
+            broker.With(state => state.Records.Count > 10_000 && state.Records[^1].OpenFor is not null)
+            && ++rejected is 1
                 ? ErrorCode.InvalidRecord
                 : null);
         await using Rig rig = await StartAsync(broker, "aborted", "transactional.id: f");

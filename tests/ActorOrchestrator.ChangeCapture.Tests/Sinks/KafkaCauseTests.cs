@@ -228,6 +228,7 @@ public sealed class KafkaCauseTests
     [InlineData("message.timeout.ms: 60000", "or set transactional.id")]
     [InlineData("transactional.id: '${env:HOST}'", "the same id on every capture")]
     [InlineData("test.mock.num.brokers: 1", "cannot change")]
+    [InlineData("window-bytes: 32MB", "65536")]
     [InlineData("create-topics: { partitons: 1 }", "Did you mean partitions")]
     public void An_option_that_breaks_the_order_or_holds_a_secret_is_refused(string option, string why) =>
         Assert.Contains(

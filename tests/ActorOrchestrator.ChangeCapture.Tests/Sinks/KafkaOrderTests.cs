@@ -135,13 +135,16 @@ public sealed class KafkaOrderTests
     public void What_follows_an_expired_message_of_its_key_is_sent_again_behind_it()
     {
         Parcel[] sent = [.. "aba"u8.ToArray().Select(key => new Parcel(new("t", [key], [], []), Row(key, "")))];
-        var queue = new SendQueue(areRoundsAtomic: false, long.MaxValue);
-        queue.Begin([.. sent]);
+        var batch = new QueuedBatch(default);
+        var window = new SendWindow(long.MaxValue / 2, () => { });
+        window.Complete(batch, [.. sent]);
         sent[0].Failure = ErrorCode.Local_MsgTimedOut;
 
-        queue.Settle([.. sent], sent[0]);
+        NewRound().Ended([.. sent], bytes: 0, isConfirmed: false);
 
-        Assert.Equal([sent[0], sent[2]], queue.NextRound(long.MaxValue).Parcels);
+        Assert.Equal([sent[0], sent[2]], NewRound().Select(batch));
+
+        Round NewRound() => new(window, new Allowance(TimeSpan.MaxValue), RoundPumpTests.OptionsOf(hasFence: false));
     }
 
     [Theory]

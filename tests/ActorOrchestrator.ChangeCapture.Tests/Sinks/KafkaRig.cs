@@ -19,6 +19,10 @@ internal sealed class KafkaRig : IAsyncDisposable
 
     public ConcurrentQueue<string> Notes { get; } = new();
 
+    public ConcurrentQueue<string> Log { get; } = new();
+
+    public ConcurrentQueue<TimeSpan> Throttles { get; } = new();
+
     public int KnownIds => _ids?.Values.Count(id => id is not "") ?? 0;
 
     /// <summary>Such as <c>1=a</c>, or <c>1=</c> for a delete; values are cut to three characters.</summary>
@@ -67,6 +71,9 @@ internal sealed class KafkaRig : IAsyncDisposable
             Ids = _ids,
             Remember = ids => _ids = ids,
             Note = note => Notes.Enqueue($"{note}"),
+            Retries = why => Log.Enqueue($"{why}"),
+            Uses = Log.Enqueue,
+            Throttled = Throttles.Enqueue,
         }));
         return _sinks[^1];
     }

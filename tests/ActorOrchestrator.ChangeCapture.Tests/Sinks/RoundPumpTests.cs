@@ -14,51 +14,144 @@ public sealed class RoundPumpTests
     private const int BatchMessages = 4;
 
     private static readonly TimeSpan Expiry = TimeSpan.FromSeconds(5);
-    private static readonly ClientOptions Options = new(new SinkContext(
-        WrittenLog.SpecOf("", "{ type: kafka, brokers: k }"), 1, () => true, TimeProvider.System, 2 * Expiry));
-
     private static readonly Change AnyChange = KafkaRig.Row(1, "");
 
     private readonly HandClock _time = new();
+    private readonly SendWindow _window = new(long.MaxValue / 2, () => { });
+    private readonly Allowance _allowance = new(Expiry);
+    private ClientOptions _options = OptionsOf(hasFence: false);
+
+    private TimeSpan Now => _time.GetElapsedTime(0);
 
     [Fact]
-    public void A_slow_partition_does_not_keep_the_others_from_the_next_round()
+    public void A_slow_partition_does_not_keep_the_others_from_the_next_batch()
     {
         (RoundPump pump, SimulatedClient client) = Open();
-        Run(pump, Add(pump, [0]));
-        Round first = Add(pump, [0, 1, 1, 1, 1, 1]);
-        Round second = Add(pump, [0, 1, 1, 1, 1], overlaps: true);
-        client.OnWait = () => client.Answer(client.InFlight.MaxBy(batch => batch.Target.Partition)!);
-
-        Run(pump, first);
-
-        Assert.True(second.IsConfirmed);
-        Assert.Equal(
-            [(0, 1), (1, 4), (1, 4), (1, 1), (0, 2)],
-            client.Appended.Select(batch => (batch.Target.Partition, batch.Parcels.Count)));
-    }
-
-    [Fact]
-    public void A_round_ends_early_when_the_link_has_become_slow()
-    {
-        (RoundPump pump, SimulatedClient client) = Open();
-        Round round = Add(pump, new int[20]);
+        Run(pump, RoundOf([0]));
+        Round round = RoundOf([0, 1, 1, 1, 1, 1]);
         client.OnWait = () =>
         {
-            _time.Advance(Expiry * 0.3);
-            client.Answer(client.InFlight[0]);
+            if (client.Appended.Count is 1)
+            {
+                round.Joining.Enqueue(round.Select(BatchOf([0, 1, 1, 1, 1])));
+            }
+
+            client.Answer(client.InFlight.MaxBy(batch => batch.Target.Partition)!);
         };
 
         Run(pump, round);
 
-        Assert.Equal(round.Parcels[..(1 + BatchMessages)], round.Sent);
+        Assert.Equal(
+            [(0, 1), (1, 4), (1, 4), (1, 1), (0, 1), (0, 1)],
+            client.Appended.Select(batch => (batch.Target.Partition, batch.Parcels.Count)));
+    }
+
+    [Fact]
+    public void Few_requests_are_in_flight_and_the_partition_with_the_oldest_message_goes_first()
+    {
+        (RoundPump pump, SimulatedClient client) = Open();
+        client.Partitions = 200;
+        int most = 0;
+        client.OnWait = () =>
+        {
+            most = Math.Max(most, client.InFlight.Count);
+            _time.Advance(TimeSpan.FromSeconds(0.5));
+            client.Answer(client.InFlight[0]);
+        };
+
+        Run(pump, RoundOf([.. new int[13], .. Enumerable.Range(1, 199)]));
+
+        Assert.Equal(4, most);
+        Assert.Equal(4, client.Appended.Take(12).Count(batch => batch.Target.Partition is 0));
+    }
+
+    [Fact]
+    public void Nothing_leaves_during_a_throttle_time()
+    {
+        (RoundPump pump, SimulatedClient client) = Open();
+        int idleWaits = 0;
+        client.OnWait = () =>
+        {
+            if (client.InFlight is [var batch])
+            {
+                pump.Throttled(2 * Expiry);
+                client.Answer(batch);
+                return;
+            }
+
+            idleWaits++;
+            _time.Advance(Expiry);
+        };
+
+        Run(pump, RoundOf([0, 0]));
+
+        Assert.Equal((2, 2), (client.Appended.Count, idleWaits));
+    }
+
+    [Theory]
+    [InlineData(1, 256 << 10)]
+    [InlineData(6, 64 << 10)]
+    [InlineData(120, 64 << 10)]
+    [InlineData(120, 256 << 10)]
+    [InlineData(600, 128 << 10)]
+    [InlineData(3_000, 64 << 10)]
+    public void Under_a_quota_no_request_expires_and_the_quota_is_used(int partitions, int bytesPerSecond)
+    {
+        (RoundPump pump, SimulatedClient client) = Open(batchBytes: 1_000_000, batchMessages: 10_000);
+        client.Partitions = partitions;
+        var quota = new BrokerQuota(bytesPerSecond, _time);
+        Dictionary<SimulatedBatch, TimeSpan> sentAt = [];
+        TimeSpan began = Now, mutedUntil = began;
+        client.OnWait = () =>
+        {
+            client.InFlight.ForEach(batch => sentAt.TryAdd(batch, Now));
+            _time.Advance(TimeSpan.FromMilliseconds(10));
+            if (Now >= mutedUntil && client.InFlight is [var next, ..])
+            {
+                Assert.InRange(Now - sentAt[next], TimeSpan.Zero, Expiry);
+                TimeSpan pause = quota.Record((int)next.Parcels.Sum(one => one.Size));
+                mutedUntil = Now + pause;
+                pump.Throttled(pause);
+                client.Answer(next);
+            }
+        };
+        byte[] value = new byte[960];
+        IEnumerable<Parcel> parcels = Enumerable.Range(0, 60 * bytesPerSecond / 1_000)
+            .Select(hash => new Parcel(new("t", [], value, []), AnyChange) { KeyHash = hash });
+
+        Run(pump, RoundOf(BatchOf([.. parcels])));
+
+        Assert.InRange((Now - began).TotalSeconds, 40, 60);
+    }
+
+    [Theory]
+    [InlineData(40, 10, 40, 90)]
+    [InlineData(1_000, 10, 400, 480)]
+    [InlineData(2, 1, 100, 102)]
+    public void A_transaction_lasts_for_a_pass_over_the_partitions_within_limits(
+        int partitions, int requestMilliseconds, int least, int most)
+    {
+        _options = OptionsOf(hasFence: true);
+        (RoundPump pump, SimulatedClient client) = Open();
+        client.Partitions = partitions;
+        client.OnWait = () =>
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(requestMilliseconds));
+            client.Answer(client.InFlight[0]);
+        };
+        QueuedBatch batch = BatchOf([.. Enumerable.Range(0, 8_000)]);
+
+        Run(pump, RoundOf(batch));
+
+        Assert.True(batch.IsDone);
+        Assert.InRange(client.Commits[0], least, most);
     }
 
     [Fact]
     public void A_batch_is_paused_while_it_expires()
     {
         (RoundPump pump, SimulatedClient client) = Open();
-        Run(pump, Add(pump, [0]));
+        Run(pump, RoundOf([0]));
         List<bool> paused = [];
         client.OnWait = () =>
         {
@@ -70,7 +163,7 @@ public sealed class RoundPumpTests
             }
         };
 
-        Run(pump, Add(pump, [1, 1]));
+        Run(pump, RoundOf([1, 1]));
 
         Assert.Equal([false, false, false, true], paused);
         Assert.Empty(client.Held);
@@ -89,7 +182,7 @@ public sealed class RoundPumpTests
             _time.Advance(Expiry);
         };
 
-        SinkException failure = Assert.Throws<SinkException>(() => Run(pump, Add(pump, [0])));
+        SinkException failure = Assert.Throws<SinkException>(() => Run(pump, RoundOf([0])));
 
         Assert.False(failure.IsFinal);
         Assert.StartsWith("The messages for t were neither", failure.Message, StringComparison.Ordinal);
@@ -99,28 +192,26 @@ public sealed class RoundPumpTests
     public void A_stall_ends_the_record_batch()
     {
         (RoundPump pump, SimulatedClient client) = Open();
-        Round round = Add(pump, new int[5]);
+        QueuedBatch stalling = BatchOf(new int[5]);
         client.Refuse = parcel =>
         {
-            _time.Advance(parcel == round.Parcels[2] ? Expiry * 0.3 : TimeSpan.Zero);
+            _time.Advance(parcel == stalling.Parcels![2] ? Expiry * 0.3 : TimeSpan.Zero);
             return null;
         };
 
-        Run(pump, round);
+        Run(pump, RoundOf(stalling));
 
         Assert.Equal([1, 2, 2], client.Appended.Select(batch => batch.Parcels.Count));
     }
 
     [Fact]
-    public void After_a_lost_session_neither_the_held_messages_nor_the_next_round_leave()
+    public void After_a_lost_session_the_held_messages_do_not_leave()
     {
         (RoundPump pump, SimulatedClient client) = Open();
-        (Round first, Round second) = (Add(pump, new int[5]), Add(pump, [1], overlaps: true));
         int checks = 0;
 
-        Assert.Throws<SinkException>(
-            () => pump.Run(first, false, () => _ = ++checks is 3 ? throw new SinkException("lost") : 0, default));
-        Assert.Throws<ObjectDisposedException>(() => Run(pump, second));
+        Assert.Throws<SinkException>(() => pump.Run(
+            RoundOf(new int[5]), () => _ = ++checks is 3 ? throw new SinkException("lost") : 0, default));
 
         Assert.False(Assert.Single(client.InFlight).HasLeft);
     }
@@ -130,17 +221,12 @@ public sealed class RoundPumpTests
     {
         const int Topics = Limits.CachedTables + 10;
         (RoundPump pump, SimulatedClient client) = Open();
-        var round = new Round();
-        for (int at = 0; at < 3 * Topics; at++)
-        {
-            round.Add(new Parcel(new($"t{at % Topics}", null, default, []), AnyChange));
-        }
+        IEnumerable<Parcel> parcels = Enumerable.Range(0, 3 * Topics)
+            .Select(at => new Parcel(new($"t{at % Topics}", null, default, []), AnyChange));
 
-        pump.Add(round);
-        Run(pump, round);
+        Run(pump, RoundOf(BatchOf([.. parcels])));
 
-        // Each message finds its topic forgotten, and is sent alone.
-        Assert.Equal(3 * Topics, client.Appended.Count);
+        Assert.Equal(3 * Topics, client.Appended.Sum(batch => batch.Parcels.Count));
     }
 
     [Theory]
@@ -173,6 +259,10 @@ public sealed class RoundPumpTests
                 arrivals => Assert.Equal(arrivals.Order(), arrivals));
         });
 
+    internal static ClientOptions OptionsOf(bool hasFence) => new(new SinkContext(
+        WrittenLog.SpecOf("", $"{{ type: kafka, brokers: k{(hasFence ? ", transactional.id: f" : "")} }}"), 1,
+        () => true, TimeProvider.System, 2 * Expiry));
+
     private static Parcel RandomParcel(Random random)
     {
         int topic = random.Next(3);
@@ -202,46 +292,57 @@ public sealed class RoundPumpTests
         };
     }
 
-    private static void SendAll(RoundPump pump, SimulatedClient client, List<Parcel> all, Random random)
-    {
-        var queue = new SendQueue(areRoundsAtomic: false, long.MaxValue);
-        queue.Begin([.. all]);
-        for (Round? round = null; !queue.IsEmpty;)
-        {
-            if (round is null)
-            {
-                pump.Add(round = queue.NextRound(random.Next(6_000)));
-            }
+    private static void Run(RoundPump pump, Round round) => pump.Run(round, () => { }, default);
 
-            Round? next = random.Next(4) is 0 ? null : queue.RoundAfter(round, [], random.Next(6_000));
-            if (next is not null)
+    /// <summary>Batches join while earlier ones are in flight, and each round begins with what is not done.</summary>
+    private void SendAll(RoundPump pump, SimulatedClient client, List<Parcel> all, Random random)
+    {
+        List<QueuedBatch> batches = [.. all.Chunk(1 + random.Next(60)).Select(part => BatchOf([.. part]))];
+        Action answer = client.OnWait!;
+        while (batches is [var first, ..])
+        {
+            (Round round, int next) = (RoundOf(first), 1);
+            client.OnWait = () =>
             {
-                pump.Add(next);
-            }
+                for (; next < batches.Count && random.Next(3) is 0; next++)
+                {
+                    round.Joining.Enqueue(round.Select(batches[next]));
+                }
+
+                answer();
+            };
 
             Run(pump, round);
-            Assert.True(round.IsConfirmed || client.InFlight is []);
-            List<Parcel> sent = round.IsConfirmed ? round.Sent : [.. round.Sent, .. next?.Sent ?? []];
-            queue.Settle(sent, Refusals.Blame(sent, DateTimeOffset.UnixEpoch));
-            round = round.IsConfirmed ? next : null;
+            Assert.Empty(client.InFlight);
+            batches.RemoveAll(batch => batch.IsDone);
         }
     }
 
-    private static Round Add(RoundPump pump, int[] keyHashes, bool overlaps = false)
+    private QueuedBatch BatchOf(ReadOnlySpan<int> keyHashes) => BatchOf(
+        [.. keyHashes.ToArray().Select(hash => new Parcel(new("t", [], default, []), AnyChange) { KeyHash = hash })]);
+
+    private QueuedBatch BatchOf(List<Parcel> parcels)
     {
-        var round = new Round { Overlaps = overlaps };
-        Array.ForEach(keyHashes, hash => round.Add(new(new("t", [], default, []), AnyChange) { KeyHash = hash }));
-        pump.Add(round);
+        var batch = new QueuedBatch(default);
+        _window.Complete(batch, parcels);
+        return batch;
+    }
+
+    private Round RoundOf(ReadOnlySpan<int> keyHashes) => RoundOf(BatchOf(keyHashes));
+
+    private Round RoundOf(QueuedBatch batch)
+    {
+        var round = new Round(_window, _allowance, _options);
+        round.Joining.Enqueue(round.Select(batch));
         return round;
     }
 
-    private static void Run(RoundPump pump, Round round) => pump.Run(round, false, () => { }, default);
-
-    private (RoundPump Pump, SimulatedClient Client) Open(bool canPause = true)
+    private (RoundPump Pump, SimulatedClient Client) Open(
+        bool canPause = true, int batchBytes = BatchBytes, int batchMessages = BatchMessages)
     {
         var counts = new PartitionCounts();
-        var batches = new PartitionBatches(BatchBytes, BatchMessages, counts);
+        var batches = new PartitionBatches(batchBytes, batchMessages, counts);
         var client = new SimulatedClient(counts, batches.Reported) { CanPause = canPause };
-        return (new RoundPump(client, batches, counts, Options, _time), client);
+        return (new RoundPump(client, batches, counts, _options, _time), client);
     }
 }

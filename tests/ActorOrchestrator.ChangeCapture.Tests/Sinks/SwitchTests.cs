@@ -147,11 +147,13 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
         await Server.ExecuteAsync($"CREATE DATABASE v; CREATE TABLE v.t {AmountAndTime}");
         await Server.ExecuteAsync("CREATE DATABASE w; CREATE TABLE w.t (card VARCHAR(20) PRIMARY KEY)");
         await WriteAsync(("v.t", "{'amount':'-11.00','since':'2027-01-02T02:57:43.640Z'}", null, null));
-        await WriteAsync(("w.t", "{'card':4111}", null, null));
+        await WriteAsync(("w.t", "{'card':'4111'}", null, null));
         await using Rig rig = await Rig.StartAsync(null);
 
         string shown = await CompareAsync(rig, FileOf("v", Bare));
-        string masked = await CompareAsync(rig, FileOf("w", Bare + "column.mask.with.3.chars: 'w[.]t[.]card'"));
+        string masked = await CompareAsync(
+            rig,
+            $"{FileOf("w", Bare)}columns: [{{ table: w.t, hash: [card] }}]\nhash-key: {Rig.Secret(new('k', 32))}");
 
         Assert.Contains(
             ": amount is \"-11.00\" in the topic, and \"AA==\" in the feed;", shown, StringComparison.Ordinal);

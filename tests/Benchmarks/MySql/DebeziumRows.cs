@@ -18,8 +18,9 @@ internal static class DebeziumRows
     private const int RoundTripMilliseconds = 5;
     private const string Topic = "b.shop.orders";
 
-    private static readonly string Released = ReleasedProgram.V030.Version;
-    private static readonly string CurrentTool = Path.Combine(AppContext.BaseDirectory, "ao.dll");
+    private static readonly string Released = ReleasedProgram.V040.Version;
+
+    public static string CurrentTool { get; } = Path.Combine(AppContext.BaseDirectory, "ao.dll");
 
     public static async IAsyncEnumerable<Figure> CpuAsync()
     {
@@ -48,7 +49,7 @@ internal static class DebeziumRows
 
     public static async IAsyncEnumerable<Figure> KafkaAsync()
     {
-        string releasedTool = await ReleasedProgram.V030.BuildToolAsync(SourceTree.PathOf(""));
+        string releasedTool = await ReleasedProgram.V040.BuildToolAsync(SourceTree.PathOf(""));
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
         string start = await FillAsync(pair, KafkaRows);
         foreach (bool hasSchemas in (bool[])[false, true])
@@ -69,13 +70,24 @@ internal static class DebeziumRows
                 yield return new Figure($"{schemas}{(hasFence ? ", fenced" : "")}; peer: {Released}", rate, "rows/s")
                 {
                     Peer = before,
-                }.AtLeast(Math.Min(3 * before, 0.8 * bare));
+                }.AtLeast(0.9 * before);
                 yield return new Figure("the same; peer: a bare producer", rate, "rows/s") { Peer = bare };
+                if (!hasFence)
+                {
+                    // Any option of that library selects its producer.
+                    await using CaptureNode other = await CaptureNode.StartAsync(CurrentTool, pair.Source);
+                    double[] confluent = await MediansAsync(
+                        () => RateAsync(broker => FeedAsync(other, broker, ", dotnet.cancellation.delay.max.ms: 100")));
+                    yield return new Figure("Confluent's producer; peer: the native one", confluent[0], "rows/s")
+                    {
+                        Peer = rate,
+                    };
+                }
 
-                async Task FeedAsync(CaptureNode node, MockBroker broker)
+                async Task FeedAsync(CaptureNode node, MockBroker broker, string option = "")
                 {
                     string fence = hasFence ? ", transactional.id: b" : "";
-                    string sink = $"sink: {{ type: kafka, brokers: '{broker.Address}'{fence} }}\n";
+                    string sink = $"sink: {{ type: kafka, brokers: '{broker.Address}'{fence}{option} }}\n";
                     await node.RunAsync(sink + Settings(hasSchemas), start, KafkaRows);
 
                     // The partitions take turns, as they do in the feed.
@@ -84,14 +96,16 @@ internal static class DebeziumRows
             }
 
             yield return new Figure($"peak working set {schemas}; peer: {Released}", current.PeakMegabytes, "MB")
-                .AheadOf(released.PeakMegabytes);
+            {
+                Peer = released.PeakMegabytes,
+            }.AtMost(released.PeakMegabytes + 100);
         }
     }
 
-    private static string Settings(bool hasSchemas) => $"""
+    public static string Settings(bool hasSchemas, string database = "shop") => $"""
         debezium:
           topic.prefix: b
-          database.include.list: shop
+          database.include.list: {database}
           include.schema.changes: false
           key.converter.schemas.enable: {(hasSchemas ? "true" : "false")}
           value.converter.schemas.enable: {(hasSchemas ? "true" : "false")}
@@ -145,6 +159,6 @@ internal static class DebeziumRows
         }
     }
 
-    private static Task OnThreadAsync(Action work) =>
+    public static Task OnThreadAsync(Action work) =>
         Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }

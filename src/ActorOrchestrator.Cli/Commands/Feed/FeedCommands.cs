@@ -21,6 +21,10 @@ internal abstract class FeedCommand : FeedVerb
         Add(_wait);
     }
 
+    /// <summary>How long <c>--wait</c> waits unless a timeout is given; null for the default of <c>--timeout</c>.
+    /// </summary>
+    protected virtual TimeSpan? DefaultWait => null;
+
     /// <inheritdoc/>
     protected sealed override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
     {
@@ -38,7 +42,8 @@ internal abstract class FeedCommand : FeedVerb
         string? position = feed.Position;
         if (call.Arguments.GetValue(_wait))
         {
-            await FeedWaiting.RunAsync(call, (report, token) => WaitAsync(client, feed.Name, report, token), stop);
+            await FeedWaiting.RunAsync(
+                call, (report, token) => WaitAsync(client, feed.Name, report, token), stop, DefaultWait);
 
             // A script that pauses a feed needs the position at which it has stopped.
             FeedView? after = (await client.ListAsync(stop))
@@ -73,6 +78,9 @@ internal sealed class FeedPause() : FeedCommand(
     "pause", "Pauses a feed at its checkpoint.", "ao feed pause shop", "the feed has stopped and saved its checkpoint")
 {
     private const string Advice = "Resume it before the source deletes its log.";
+
+    /// <summary>A feed waits up to 10 seconds for its sink, and then stores its checkpoint.</summary>
+    protected override TimeSpan? DefaultWait => TimeSpan.FromSeconds(20);
 
     /// <inheritdoc/>
     protected override string OutcomeOf(FeedView feed) => $"{base.OutcomeOf(feed)} {Advice}";

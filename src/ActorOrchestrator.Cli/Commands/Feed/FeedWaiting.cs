@@ -8,9 +8,11 @@ internal static class FeedWaiting
 {
     /// <exception cref="CliException">The time is up, or the feed has failed.</exception>
     public static async Task RunAsync(
-        Call call, Func<Action<string>, CancellationToken, Task> wait, CancellationToken stop)
+        Call call, Func<Action<string>, CancellationToken, Task> wait, CancellationToken stop,
+        TimeSpan? defaultTimeout = null)
     {
-        using var timeout = new CancellationTokenSource(call.Settings.Timeout, call.Shell.Time);
+        TimeSpan limit = call.Settings.IsTimeoutGiven ? call.Settings.Timeout : defaultTimeout ?? call.Settings.Timeout;
+        using var timeout = new CancellationTokenSource(limit, call.Shell.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
         string? reason = null;
         try

@@ -4,7 +4,7 @@ using Confluent.Kafka.Admin;
 namespace ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
 
 /// <summary>Answers one request, in the highest version that it offers.</summary>
-internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, WireWriter answer)
+internal sealed class BrokerApi(BrokerState state, int[] ports, WireReader asked, WireWriter answer)
 {
     public const int ProduceKey = 0;
     public const int VersionsKey = 18;
@@ -15,15 +15,16 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
 
     /// <param name="key">The kind of request.</param>
     /// <param name="refusal">For all batches of a Produce; null appends them.</param>
-    public WireWriter Answer(int key, ErrorCode? refusal) => key switch
+    /// <param name="throttle">Of a Produce.</param>
+    public WireWriter Answer(int key, ErrorCode? refusal, TimeSpan throttle) => key switch
     {
-        ProduceKey => Produce(refusal),
+        ProduceKey => Produce(refusal).Int32((int)throttle.TotalMilliseconds),
         1 => DenyFetch(),
         2 => ListOffsets(),
         3 => Metadata(),
         10 when !state.HasCoordinator =>
             answer.Int32(0).Int16((int)ErrorCode.GroupCoordinatorNotAvailable).Text(null).Int32(-1).Text("").Int32(-1),
-        10 => answer.Int32(0).Int16(0).Text(null).Int32(1).Text("127.0.0.1").Int32(port),
+        10 => answer.Int32(0).Int16(0).Text(null).Int32(1).Text("127.0.0.1").Int32(ports[0]),
         VersionsKey => answer.Int16(0)
             .Array(Offered, api => answer.Int16(api.Key).Int16(0).Int16(api.Version).NoTags(), isCompact: true)
             .Int32(0).NoTags(),
@@ -43,7 +44,7 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
             (Name: asked.Text()!, Parts: asked.Array(() => (At: asked.Int32(), Batch: asked.Bytes(asked.Int32())))));
         return answer.Array(topics, topic => answer.Text(topic.Name).Array(topic.Parts, part => answer.Int32(part.At)
             .Int16((int)(refusal ?? state.Append(id, topic.Name, part.At, part.Batch)))
-            .Int64(state.Records.Count).Int64(-1).Int64(0))).Int32(0);
+            .Int64(state.Records.Count).Int64(-1).Int64(0)));
     }
 
     private WireWriter Metadata()
@@ -53,8 +54,11 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
             : [.. Enumerable.Range(0, count).Select(_ => (asked.Bytes(16), asked.CompactText()!, asked.Int8()).Item2)];
         bool mayCreate = asked.Int8() is 1;
         return answer.NoTags().Int32(0)
-            .Array([1], id => answer.Int32(id).CompactText("127.0.0.1").Int32(port).Int8(0).NoTags(), isCompact: true)
+            .Array([.. ports.Index()], Broker, isCompact: true)
             .CompactText(state.ClusterId).Int32(state.Controller).Array(names, Topic, isCompact: true).NoTags();
+
+        void Broker((int Index, int Port) broker) =>
+            answer.Int32(broker.Index + 1).CompactText("127.0.0.1").Int32(broker.Port).Int8(0).NoTags();
 
         void Topic(string name)
         {
@@ -67,7 +71,8 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
         }
 
         // Its leader, epoch, replicas, those in sync, and none that is offline.
-        void Partition(BrokerTopic topic, int at) => answer.Int16(0).Int32(at).Int32(topic.Leader)
+        void Partition(BrokerTopic topic, int at) => answer.Int16(0).Int32(at)
+            .Int32(topic.Leader + (int)((topic.Id + at) % ports.Length))
             .Int32(topic.LeaderEpoch).Int8(2).Int32(1).Int8(2).Int32(1).Int8(1).NoTags();
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Confluent.Kafka;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
@@ -16,6 +17,8 @@ internal sealed class BrokerState
 
     public bool CreatesTopics { get; set; } = true;
 
+    public int DefaultPartitions { get; set; } = 2;
+
     /// <summary>Whether an ACL allows Create.</summary>
     public bool AllowsCreate { get; set; } = true;
 
@@ -33,8 +36,8 @@ internal sealed class BrokerState
     /// <summary>All that was appended, also what was aborted.</summary>
     public List<BrokerRecord> Records { get; } = [];
 
-    public BrokerTopic Create(string name, int partitions = 2) =>
-        Topics[name] = new(++_lastId, partitions) { IsCompacted = CompactsByDefault };
+    public BrokerTopic Create(string name, int? partitions = null) =>
+        Topics[name] = new(++_lastId, partitions ?? DefaultPartitions) { IsCompacted = CompactsByDefault };
 
     public ErrorCode Find(string name, bool mayCreate)
     {
@@ -43,7 +46,8 @@ internal sealed class BrokerState
             return ErrorCode.TopicAuthorizationFailed;
         }
 
-        bool collides = Topics.Keys.Select(other => other.Replace('.', '_')).Contains(name.Replace('.', '_'));
+        bool collides = Topics.ContainsKey(name)
+            || Topics.Keys.Select(other => other.Replace('.', '_')).Contains(name.Replace('.', '_'));
         _ = mayCreate && CreatesTopics && !collides && !Denied.Contains(name) ? Create(name) : null;
         return Denied.Contains(name) ? ErrorCode.TopicAuthorizationFailed
             : Topics.ContainsKey(name) ? ErrorCode.NoError
@@ -65,7 +69,7 @@ internal sealed class BrokerState
     public bool IsFenced(string? id, short epoch) => id is not null && epoch < _holders[id].Epoch;
 
     public void End(long producer, bool commits) => Records.FindAll(one => one.OpenFor == producer)
-        .ForEach(one => (one.OpenFor, one.IsCommitted) = (null, commits));
+        .ForEach(one => (one.OpenFor, one.IsCommitted, one.VisibleAt) = (null, commits, Stopwatch.GetTimestamp()));
 
     /// <param name="id">The transactional id; null for none.</param>
     /// <param name="name">The topic.</param>
@@ -107,7 +111,7 @@ internal sealed class BrokerState
 
 internal sealed record BrokerTopic(long Id, int Partitions)
 {
-    /// <summary>Of all partitions; -1 for none.</summary>
+    /// <summary>Of all partitions of a single broker; -1 for none.</summary>
     public int Leader { get; init; } = 1;
 
     public int LeaderEpoch { get; set; }
@@ -132,4 +136,7 @@ internal sealed record BrokerRecord(string Topic, int Partition, string? Key, st
     public long? OpenFor { get; set; }
 
     public bool IsCommitted { get; set; }
+
+    /// <summary>The timestamp of its append, or of the end of its transaction.</summary>
+    public long VisibleAt { get; set; } = Stopwatch.GetTimestamp();
 }

@@ -24,6 +24,9 @@ internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> rep
 
     public List<SimulatedBatch> Appended { get; } = [];
 
+    /// <summary>The number of record batches in each transaction.</summary>
+    public List<int> Commits { get; } = [];
+
     public bool TryHold(IEnumerable<(string Topic, int Partition)> partitions)
     {
         Assert.True(CanPause || InFlight is []);
@@ -60,7 +63,6 @@ internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> rep
     public void Wait(TimeSpan timeout)
     {
         Assert.All(InFlight, batch => Assert.True(batch.HasLeft));
-        Assert.NotEmpty(InFlight);
         (OnWait ?? (() => Answer(InFlight[0])))();
     }
 
@@ -86,11 +88,15 @@ internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> rep
 
     public Dictionary<string, int> ReadPartitionCounts(TimeSpan timeout) => throw new NotSupportedException();
 
-    public void InitTransactions(TimeSpan timeout) => throw new NotSupportedException();
+    public void InitTransactions(TimeSpan timeout) => Assert.Empty(Commits);
 
-    public void BeginTransaction() => throw new NotSupportedException();
+    public void BeginTransaction() => Assert.Empty(InFlight);
 
-    public void CommitTransaction(TimeSpan timeout) => throw new NotSupportedException();
+    public void CommitTransaction(TimeSpan timeout)
+    {
+        Assert.Empty(InFlight);
+        Commits.Add(Appended.Count - Commits.Sum());
+    }
 
     public void AbortTransaction(TimeSpan timeout) => throw new NotSupportedException();
 }
