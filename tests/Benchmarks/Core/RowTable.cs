@@ -8,7 +8,11 @@ namespace Benchmarks.Core;
 /// <param name="Name">What one types to run it alone.</param>
 /// <param name="What">What is measured.</param>
 /// <param name="Run">Measures it; the number is the seed of the run.</param>
-internal sealed record Row(string Name, string What, Func<int, IAsyncEnumerable<Figure>> Run);
+internal sealed record Row(string Name, string What, Func<int, IAsyncEnumerable<Figure>> Run)
+{
+    /// <summary>How long one figure may take.</summary>
+    public TimeSpan Patience { get; init; } = RowTable.RowMax;
+}
 
 /// <summary>Runs rows one after the other, and prints their figures.</summary>
 internal static class RowTable
@@ -40,13 +44,13 @@ internal static class RowTable
         bool all = true;
         foreach (Row row in rows.Where(row => names is [] || names.Contains(row.Name, StringComparer.Ordinal)))
         {
-            all &= await RunAsync($"{row.Name}  {row.What}", row.Run(seed)).ConfigureAwait(false);
+            all &= await RunAsync($"{row.Name}  {row.What}", row.Run(seed), row.Patience).ConfigureAwait(false);
         }
 
         return all ? 0 : 1;
     }
 
-    private static async Task<bool> RunAsync(string heading, IAsyncEnumerable<Figure> figures)
+    private static async Task<bool> RunAsync(string heading, IAsyncEnumerable<Figure> figures, TimeSpan patience)
     {
         long start = Stopwatch.GetTimestamp();
         Console.WriteLine(heading);
@@ -54,7 +58,7 @@ internal static class RowTable
         bool isDone = true;
         try
         {
-            while (await each.MoveNextAsync().AsTask().WaitAsync(RowMax, EtcdDefaults.Clock).ConfigureAwait(false))
+            while (await each.MoveNextAsync().AsTask().WaitAsync(patience, EtcdDefaults.Clock).ConfigureAwait(false))
             {
                 Console.WriteLine(each.Current);
             }

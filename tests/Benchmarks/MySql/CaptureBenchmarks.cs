@@ -36,7 +36,10 @@ internal static class CaptureBenchmarks
         new("handlers", "typed changes in the application; peer: a sink that does nothing", _ => HandlersAsync()),
         new("latency", "from the start of a commit to a sink of the process", _ => LatencyAsync()),
         new("mapping", "rows to records; peer: a hand-written mapping", _ => MappingBenchmark.RunAsync()),
-        new("entities", "a million keys to entities; runs only if named", _ => EntitySnapshotRow.RunAsync()),
+        new("entities", "a million keys to entities; runs only if named", _ => EntitySnapshotRow.RunAsync())
+        {
+            Patience = TimeSpan.FromMinutes(30),
+        },
         new("value", "growth of this process for one value of 100 MB; runs only if named", _ => ValueAsync()),
         new("memory", "peak working set of this process; runs only if named, best alone", _ => MemoryAsync()),
     ];
