@@ -96,7 +96,8 @@ internal sealed class Definitions(ComparedTable table, Collations collations, Im
             Differs(isMismatch: true, "accepts only JSON", "any text");
         }
 
-        if (column.IsNullable != there.IsNullable && !there.IsGenerated && (column.IsNullable || !IsMerged))
+        bool mayLackValue = table.Shards.Any(one => one.Table.Column(column.Name) is not { IsNullable: false });
+        if (column.IsNullable != there.IsNullable && !there.IsGenerated && (column.IsNullable || !mayLackValue))
         {
             Differs(column.IsNullable, there.IsNullable ? "can be NULL" : "is NOT NULL", "not");
         }

@@ -194,6 +194,24 @@ public sealed class DamageContract(SourceServers servers)
     }
 
     [Theory]
+    [InlineData("NOT NULL", true)]
+    [InlineData("NULL", false)]
+    public async Task A_merged_column_that_only_the_target_lets_be_null_is_remarked_on(string second, bool isRemarked)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            "CREATE TABLE t (id INT PRIMARY KEY, v INT NOT NULL); "
+            + $"CREATE TABLE u (id INT PRIMARY KEY, v INT {second})");
+        subtask.Config = subtask.Config with { Routes = [new RouteRule(subtask.Name, "u", subtask.Name, "t")] };
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.DamageAsync("ALTER TABLE t MODIFY v INT NULL");
+
+        TableResult result = Assert.Single(await comparison.AllAsync());
+
+        Assert.Equal(isRemarked, result.Remarks.Any(one => one.Contains("can be NULL", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("ALTER TABLE t DROP v", "Differs", "lacks the column `v`")]
     [InlineData("ALTER TABLE t MODIFY v TINYINT DEFAULT 1", "Differs", "`v` is TINYINT")]
     [InlineData("ALTER TABLE t ALTER v SET DEFAULT 2", "Differs", "the default '2'")]
