@@ -85,9 +85,6 @@ public sealed record FeedView(string Name, FeedState State)
     /// <inheritdoc cref="LogExpiry.DeadlineOf"/>
     internal DateTimeOffset? LogExpiresAt { get; init; }
 
-    /// <summary>Whether its capture has not confirmed a pause yet, which may wait for the sink.</summary>
-    internal bool IsPausing { get; init; }
-
     /// <summary>Whether it stands until a person acts.</summary>
     internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker || IsHeld;
 
@@ -132,7 +129,6 @@ public sealed record FeedView(string Name, FeedState State)
         bool hasCaptures = snapshot.All(keys.Captures).Any();
         return view with
         {
-            IsPausing = isPausing,
             HasNoWorker = !isStopped && !hasCaptures,
             State = isStopped ? FeedState.Stopped : FeedState.Pending,
             Code = isStopped || isPausing ? null : "AO-CAP-8303",

@@ -26,8 +26,7 @@ internal static class FeedAlerts
 
     private static IEnumerable<Alert> AlertsOf(FeedView feed, DateTimeOffset now)
     {
-        if (feed is { State: FeedState.Failed or FeedState.Warning or FeedState.Pending, Code: not LogExpiry.Code }
-            && !feed.IsPausing)
+        if (feed is { State: FeedState.Failed or FeedState.Warning or FeedState.Pending, Code: not LogExpiry.Code })
         {
             string text = feed.HasNoWorker
                 ? "There is no worker. Start one with `ao node --with cdc`."

@@ -6,6 +6,7 @@ using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.ChangeCapture.Tests.Running;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing;
 using Confluent.Kafka;
 
@@ -89,8 +90,8 @@ public sealed class FeedMessageTests
         FeedView pausing = await rig.Feeds.GetAsync(Rig.Feed);
         released.SetResult();
 
-        Assert.Null(pausing.Code);
-        Assert.Empty(FeedAlerts.ReportOf([pausing], Now).Alerts);
-        Assert.StartsWith("The feed is pausing;", pausing.Reason, StringComparison.Ordinal);
+        Alert alert = Assert.Single(FeedAlerts.ReportOf([pausing], Now).Alerts);
+        Assert.Equal((Severity.Warning, null), (alert.Severity, alert.Code));
+        Assert.StartsWith("The feed is pausing;", alert.Text, StringComparison.Ordinal);
     }
 }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
@@ -33,6 +35,17 @@ public sealed class KafkaBacklogTests(FeedServer fixture) : IClassFixture<FeedSe
     [Fact]
     public async Task A_throttled_feed_says_so_and_stays_normal()
     {
+        ConcurrentQueue<double> seconds = [];
+        using var metrics = new MeterListener();
+        metrics.InstrumentPublished = (instrument, listener) =>
+        {
+            if (instrument.Name is "actororchestrator.feed.throttled")
+            {
+                listener.EnableMeasurementEvents(instrument);
+            }
+        };
+        metrics.SetMeasurementEventCallback<double>((_, value, _, _) => seconds.Enqueue(value));
+        metrics.Start();
         await using var broker = new TestBroker { Throttle = (_, _) => TimeSpan.FromMilliseconds(100) };
         await using Rig rig = await StartAsync(broker, "throttled", "batch.num.messages: 2000");
 
@@ -40,6 +53,7 @@ public sealed class KafkaBacklogTests(FeedServer fixture) : IClassFixture<FeedSe
             view => view.Notes.Any(note => note.StartsWith("AO-CAP-8218", StringComparison.Ordinal)));
 
         Assert.Equal(FeedState.Normal, feed.State);
+        Assert.Contains(seconds, value => value is > 0 and <= 0.1);
         broker.Throttle = (_, _) => TimeSpan.Zero;
         await AssertCompleteAsync(rig, broker);
     }
