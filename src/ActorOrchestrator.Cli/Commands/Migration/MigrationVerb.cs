@@ -37,12 +37,8 @@ internal abstract partial class MigrationVerb : Verb
 
     /// <summary>The timeout that the user has set; null for none. The default is meant for a call to etcd, and is too
     /// short to wait for a task.</summary>
-    protected static TimeSpan? ExplicitTimeout(Call call)
-    {
-        bool isSet = call.Settings.Timeout != Limits.Timeout
-            || call.Arguments.Tokens.Any(token => token.Value is "--timeout" or "--command-timeout");
-        return isSet ? call.Settings.Timeout : null;
-    }
+    protected static TimeSpan? ExplicitTimeout(Call call) =>
+        call.Settings.IsTimeoutGiven ? call.Settings.Timeout : null;
 
     /// <summary>Sources to choose from those of a task; all without it.</summary>
     protected static Option<string[]> SourcesOption(string what) => new("--source", "-s")
