@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 using System.Text;
 
 // The one program behind build.sh, build.cmd, build.ps1 and .ci/run, so that they cannot drift apart.
-const string Solution = "ActorOrchestrator.sln";
+const string Solution = "ActorOrchestrator.sln", Library = "ActorOrchestrator.Library.slnf";
 const string Ao = "src/ActorOrchestrator.Cli", Web = "src/ActorOrchestrator.Web";
 const string Runner = "tests/Runner";
 
@@ -18,11 +18,13 @@ const string Help = """
       test                  builds and runs the default tests; unpacks missing servers into a cache folder, without root
         --slow              runs the other tests: long simulations, fault injection, MySQL, packaging, Windows (Wine)
         --unit              runs the quick tests that need no server
+        --library           builds and tests only the library: no migration, change capture or ao
         --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
                             jobs durable, jobs scale, entities, migration, mysql or capture with the rows wanted
-      pack                  packs all packages into artifacts/packages
+      pack                  packs all packages into artifacts/packages; with --library, those of the library
+      docs                  builds the manual and the API reference as a web site in artifacts/site
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it
       install               installs the programs of all tests system-wide, as root; only some slow tests need that
@@ -32,7 +34,7 @@ const string Help = """
 
 string program = Path.Combine(Ao, "bin", "Debug", "net10.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
 string dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-bool fix = false, interrupted = false;
+bool fix = false, interrupted = false, isLibrary = false;
 string? runtime = null;
 string[] passedOn = [];
 Process? child = null;
@@ -43,6 +45,7 @@ Dictionary<string, Func<int>[]> targets = new()
     ["test"] = [BuildRunner, Prepare, BuildTests, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
+    ["docs"] = [Restore, Docs],
     ["publish"] = [Publish],
     ["format"] = [Restore, Format],
     ["install"] = [BuildRunner, Install],
@@ -65,6 +68,7 @@ for (int i = 0; i < args.Length; i++)
             runtime = args[++i];
             break;
         case "--unit" or "--slow": selection.Add(args[i]); break;
+        case "--library": isLibrary = true; break;
         case "--fix": fix = true; break;
         case "--filter" or "--repeat" when i + 1 < args.Length: selection.AddRange(args[i], args[++i]); break;
         case "--filter": return Fail("--filter needs an expression, such as FullyQualifiedName~Raft.", exit: 2);
@@ -80,6 +84,16 @@ for (int i = 0; i < args.Length; i++)
 if (selection is not [] && !asked.Contains("test"))
 {
     return Fail($"{selection[0]} is an option of the target test: run ./build.sh help.", exit: 2);
+}
+
+if (isLibrary)
+{
+    if (!asked.Contains("test") && !asked.Contains("pack"))
+    {
+        return Fail("--library is an option of the targets test and pack: run ./build.sh help.", exit: 2);
+    }
+
+    selection.Add("--library");
 }
 
 // Ctrl+C reaches the child by itself. This process only has to outlive it, to hand on its exit code.
@@ -124,6 +138,11 @@ int BuildAo() => IsBuilt(Ao, program) ? 0 : Stamping([Ao], () => Restoring(Ao), 
 
 int BuildTests()
 {
+    if (isLibrary)
+    {
+        return InTurn(() => Restoring(Library), () => Compiling(Library));
+    }
+
     IEnumerable<string> tests = Directory.GetDirectories("tests", "*.Tests")
         .Select(folder => Path.Combine(folder, "bin", "Debug", "net10.0", $"{Path.GetFileName(folder)}.dll"));
     return IsBuilt(Runner, [program, .. tests]) ? 0 : Stamping([Ao, Runner], Restore, () => Compiling(Solution));
@@ -208,7 +227,9 @@ int Prepare() => CallRunner("prepare");
 int Test() => CallRunner("run");
 int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", verb, .. selection]);
 
-int Pack() => Release("artifacts/packages", "pack", "src/Packages.proj");
+int Pack() => Release("artifacts/packages", "pack", isLibrary ? Library : "src/Packages.proj");
+
+int Docs() => Dotnet("run", "--file", ".ci/docs/site.cs");
 
 int Publish()
 {
@@ -222,7 +243,7 @@ string PortableRuntime() =>
 
 int Release(string folder, params string[] command)
 {
-    int exit = Dotnet([.. command, "-c", "Release", "--nologo", "-o", folder]);
+    int exit = Dotnet([.. command, "-c", "Release", "--nologo", "-o", folder, "-p:RunAnalyzers=false"]);
     if (exit != 0)
     {
         return exit;

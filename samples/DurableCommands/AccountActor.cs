@@ -29,7 +29,7 @@ internal sealed class AccountActor : ReceiveActor
                     .Enqueue("accounts", d.Message.To, new Deposit(d.Message.Cents)));
                 balance -= d.Message.Cents;
             }
-            catch (JobException refusal) when (refusal.Code is "AO-JOB-0301")
+            catch (JobException refusal) when (refusal.Code is JobException.NotFoundCode)
             {
                 await job.AcknowledgeAsync(d); // There is no such account, so nothing is transferred.
             }

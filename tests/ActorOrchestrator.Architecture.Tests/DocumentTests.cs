@@ -35,7 +35,8 @@ public sealed class DocumentTests
     {
         string[] samples =
         [
-            .. Repository.Sources("samples", "tests/Cron.Tests").Select(source => string.Join('\n', source.Lines)),
+            .. Repository.Sources("samples", "tests/Cron.Tests", "tests/FirstEntity.Tests")
+                .Select(source => string.Join('\n', source.Lines)),
         ];
 
         // A sample cannot use Akka's TestKit, so the guide to it is cut from tests.
@@ -56,6 +57,23 @@ public sealed class DocumentTests
         ["x.md: \"var b = 2;\" is cut from no file of samples/."],
         Snippets.Violations(
             "x.md", "```csharp\nvar a = 1;\n```\n```csharp\nvar b = 2;\n```", ["{\n    var a = 1;\n}"]));
+
+    [Fact]
+    public void The_figures_of_the_README_are_those_of_the_performance_page()
+    {
+        string section = Repository.Read("README.md").Split("\n## ")
+            .Single(text => text.StartsWith("Performance\n", StringComparison.Ordinal));
+        ILookup<bool, string> isRow = section.Split('\n').ToLookup(line => line.StartsWith('|'));
+
+        Assert.NotEmpty(isRow[true]);
+        Assert.DoesNotContain(isRow[false], line => line.Any(char.IsAsciiDigit));
+        Verdict.Holds(QuotedFigures.Violations(isRow[true], Repository.Read("docs/reference/performance.md")));
+    }
+
+    [Fact]
+    public void A_figure_from_another_row_of_the_source_is_reported() => Assert.Equal(
+        ["No line of the source has the figures of | b | 1.5 s | 30 ms |"],
+        QuotedFigures.Violations(["| 7 a | 1.5 s | 20 ms |", "| b | 1.5 s | 30 ms |"], "1.5 | 20\n1.55 | 30"));
 
     [Fact]
     public void Every_link_leads_somewhere()

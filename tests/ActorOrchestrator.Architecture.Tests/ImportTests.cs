@@ -18,7 +18,7 @@ public sealed partial class ImportTests
 
         Assert.NotEmpty(files);
         Verdict.Holds(files.Where(path => !IsSorted(Repository.Read(path)))
-            .Select(path => $"{path}: its imports are not sorted. Type ./build.sh format --fix."));
+            .Select(path => $"{path}: its imports are not sorted. Run ./build.sh format --fix."));
     }
 
     [Theory]

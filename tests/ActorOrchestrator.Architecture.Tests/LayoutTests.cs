@@ -60,7 +60,7 @@ public sealed class LayoutTests
         Assert.NotEmpty(Repository.Projects);
         Verdict.Holds(Repository.Projects.Select(project => project.Path).Where(path => path is not Peers)
             .Where(path => !solution.Contains($"\"{path}\"", StringComparison.Ordinal))
-            .Select(path => $"{path}: type dotnet sln add {path}."));
+            .Select(path => $"{path}: run dotnet sln add {path}."));
     }
 
     [Theory]

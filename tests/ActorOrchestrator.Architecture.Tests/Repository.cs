@@ -12,7 +12,8 @@ internal static class Repository
 
     /// <summary>What .gitignore leaves out, as far as it is a folder.</summary>
     private static readonly ImmutableHashSet<string> NotOurs = ImmutableHashSet.Create(
-        StringComparer.Ordinal, ".git", ".ao", ".vs", ".idea", ".vscode", "artifacts", "bin", "node_modules", "obj");
+        StringComparer.Ordinal,
+        ".git", ".ao", ".vs", ".idea", ".vscode", "artifacts", "bin", "data", "node_modules", "obj");
 
     /// <summary>Every file of the checkout that is not generated, as a path from the root.</summary>
     public static readonly ImmutableArray<string> Files =

@@ -44,12 +44,13 @@ public sealed class ReadmeTests(PackedFeed feed)
             ("ConnectionStrings__shop", $"Server={database.Host};Port={database.Port};Database=shop;"
                 + $"User={database.User};Password='{database.Password}'"),
         ];
-        string Run(string name, string until = "Application started") => feed.Open($"examples/{name}", login).RunUntil(
+        string Run(string name, string? until = "Application started") => feed.Open($"examples/{name}", login).RunUntil(
             until, _ => { }, Path.Combine(folder, name, "bin", "Debug", "net10.0", name));
-        Assert.Contains("tenant-20 stops at row", Run("Readme", "tenant-20 starts at row 0"), StringComparison.Ordinal);
+        Assert.Contains("Ann has 500 cents.", Run("Readme", until: null), StringComparison.Ordinal);
+        Assert.Contains("Ann has 1000 cents.", Run("Readme", until: null), StringComparison.Ordinal);
         Assert.Contains(
             "Snapshot: teapot", Run("ActorOrchestrator.ChangeCapture.Example", "teapot"), StringComparison.Ordinal);
-        Assert.All(examples, example => Assert.NotEmpty(Run(example.Name)));
+        Assert.All(examples.Where(one => one.Name is not "Readme"), example => Assert.NotEmpty(Run(example.Name)));
         Assert.Contains("teapot", Run("ActorOrchestrator.MySql.Example"), StringComparison.Ordinal);
     }
 

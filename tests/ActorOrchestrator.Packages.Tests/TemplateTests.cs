@@ -48,11 +48,18 @@ public sealed class TemplateTests(PackedFeed feed)
     }
 
     [Fact]
-    public void A_new_service_with_entities_passes_its_tests()
+    public void A_new_service_with_entities_passes_its_tests_and_is_healthy()
     {
-        (UserShell terminal, _) = Generate("actororchestrator-entities");
+        (UserShell terminal, string folder) = Generate("actororchestrator-entities");
 
-        Assert.Matches("Passed: +2,", terminal.Run("dotnet", "test"));
+        string tests = terminal.Run("dotnet", "test");
+        string[] health = [];
+        terminal.RunUntil(
+            Listening, line => health = Health(line.Split(Listening)[1]), ProgramIn(folder),
+            "--urls", "http://127.0.0.1:0", "--environment", "Development");
+
+        Assert.Matches("Passed: +3,", tests);
+        Assert.Equal(["Healthy", "Healthy"], health);
     }
 
     [Fact]
@@ -76,18 +83,26 @@ public sealed class TemplateTests(PackedFeed feed)
     // The first question may be in the actor's mailbox before its own message that puts the tenants; the second is not.
     private static string Order(string address)
     {
-        using var http = new HttpClient { BaseAddress = new Uri(address) };
-        Send(HttpMethod.Get, "/singleton");
-        Send(HttpMethod.Get, "/singleton");
-        return Send(HttpMethod.Post, "/tenants/t200/orders");
+        Send(address, HttpMethod.Get, "/singleton");
+        Send(address, HttpMethod.Get, "/singleton");
+        return Send(address, HttpMethod.Post, "/tenants/t200/orders");
+    }
 
-        string Send(HttpMethod method, string path)
-        {
-            using var request = new HttpRequestMessage(method, path);
-            using HttpResponseMessage response = http.Send(request).EnsureSuccessStatusCode();
-            using var reader = new StreamReader(response.Content.ReadAsStream());
-            return reader.ReadToEnd();
-        }
+    // A process that has handled a call has its session, and so is ready.
+    private static string[] Health(string address)
+    {
+        Send(address, HttpMethod.Put, "/carts/ann/items/1", """{"product": "tea"}""");
+        return [Send(address, HttpMethod.Get, "/livez"), Send(address, HttpMethod.Get, "/readyz")];
+    }
+
+    private static string Send(string address, HttpMethod method, string path, string? json = null)
+    {
+        using var http = new HttpClient { BaseAddress = new Uri(address) };
+        using var request = new HttpRequestMessage(method, path);
+        request.Content = json is null ? null : new StringContent(json, encoding: null, "application/json");
+        using HttpResponseMessage response = http.Send(request).EnsureSuccessStatusCode();
+        using var reader = new StreamReader(response.Content.ReadAsStream());
+        return reader.ReadToEnd();
     }
 
     private (UserShell Terminal, string Folder) Generate(string template)

@@ -25,7 +25,7 @@ if (!isSystemWide)
     Environment.SetEnvironmentVariable("PATH", path + Path.PathSeparator + Path.Combine(Need.Cache, "bin"));
 }
 
-ImmutableArray<TestProject> projects = TestProject.FindAll();
+ImmutableArray<TestProject> projects = [.. TestProject.FindAll().Where(selection.Covers)];
 return args[0] is "run" ? await RunAsync() : Install();
 
 int Install()

@@ -12,6 +12,9 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
 {
     private const int RoundsMax = 10_000;
 
+    /// <summary><c>--library</c>: only the projects of the library's solution filter.</summary>
+    public bool IsLibrary { get; init; }
+
     /// <summary>The default tests keep two cores busy with one. The slow tests would leave them idle half the time.
     /// </summary>
     public int WaitingLanes => IsSlow && Rounds == 1 ? 2 : 1;
@@ -24,6 +27,7 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
             [] => new(),
             ["--unit", .. var rest] => Parse(rest) with { IsUnit = true },
             ["--slow", .. var rest] => Parse(rest) with { IsSlow = true },
+            ["--library", .. var rest] => Parse(rest) with { IsLibrary = true },
             ["--filter", var filter, .. var rest] => Parse(rest) with { Filter = filter },
             ["--repeat", var count, .. var rest] => Parse(rest) with { Rounds = ParseRounds(count) },
             _ => throw new FormatException($"Unknown option '{options[0]}': run ./build.sh help."),
@@ -32,6 +36,9 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
             ? throw new FormatException("No test is both --unit and --slow: give one of them.")
             : selection;
     }
+
+    /// <summary>Whether a project is built at all.</summary>
+    public bool Covers(TestProject project) => project.IsOfLibrary || !IsLibrary;
 
     /// <summary>Whether a project is worth starting.</summary>
     /// <param name="project">The project.</param>

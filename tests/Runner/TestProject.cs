@@ -15,6 +15,8 @@ internal sealed record TestProject(
 {
     public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net10.0", $"{Name}.dll");
 
+    public bool IsOfLibrary { get; init; }
+
     /// <summary>Whether its classes without a tier do.</summary>
     public bool NeedsServer => Needs.Any(need => !need.IsSlow);
 
@@ -25,7 +27,7 @@ internal sealed record TestProject(
            let project = Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file))
            // The longest first, or one core would finish them alone. Those that need many programs are long.
            orderby project.Needs.Length descending, project.Needs.Count(need => need.IsSlow) descending
-           select project,
+           select project with { IsOfLibrary = IsInLibraryFilter(project.Name) },
     ];
 
     public static TestProject Parse(string name, XDocument file)
@@ -59,4 +61,7 @@ internal sealed record TestProject(
 
         return tiers;
     }
+
+    private static bool IsInLibraryFilter(string name) =>
+        File.ReadAllText("ActorOrchestrator.Library.slnf").Contains($"\\{name}.csproj", StringComparison.Ordinal);
 }

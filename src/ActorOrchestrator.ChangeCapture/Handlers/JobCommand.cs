@@ -12,8 +12,6 @@ namespace ActorOrchestrator.ChangeCapture.Handlers;
 internal sealed record JobCommand(
     string Job, Change Change, string RowType, Func<string?, CancellationToken, Task<bool>> Enqueue)
 {
-    private const string NoSuchJob = "AO-JOB-0301";
-
     /// <summary>Stores a command for the actor with an id, and returns false if its inbox knows the command's id.
     /// </summary>
     public delegate Task<bool> Store<T>(string actor, Change<T> message, string? id, CancellationToken cancel)
@@ -54,7 +52,7 @@ internal sealed record JobCommand(
         {
             return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);
         }
-        catch (JobException absent) when (absent.Code is NoSuchJob)
+        catch (JobException absent) when (absent.Code is JobException.NotFoundCode)
         {
             await jobs.TryAddAsync(job, value(message.Row), cancel).ConfigureAwait(false);
             return await jobs.EnqueueAsync(job, message, id, cancel).ConfigureAwait(false);

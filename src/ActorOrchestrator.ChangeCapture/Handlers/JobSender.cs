@@ -8,9 +8,6 @@ namespace ActorOrchestrator.ChangeCapture.Handlers;
 /// commands of different jobs share etcd transactions.</remarks>
 internal sealed class JobSender(SinkContext feed)
 {
-    private const string InboxFull = "AO-JOB-0330";
-    private const string OverLimit = "AO-JOB-0302";
-
     // Enough to fill the transactions. With 64 KiB each, it is a quarter of what a process may have waiting.
     private const int JobsAtOnce = 256;
 
@@ -84,12 +81,12 @@ internal sealed class JobSender(SinkContext feed)
                 await StoreAsync(command, id, cancel).ConfigureAwait(false);
                 progress.Step();
             }
-            catch (JobException full) when (full.Code is InboxFull)
+            catch (JobException full) when (full.Code is JobException.InboxFullCode)
             {
                 progress.WaitFor(() => $"{command.Job} cannot take another change yet. {full.Message}");
                 await Task.Delay(FullInboxDelay, feed.Time, cancel).ConfigureAwait(false);
             }
-            catch (JobException overLimit) when (overLimit.Code is OverLimit)
+            catch (JobException overLimit) when (overLimit.Code is JobException.LimitExceededCode)
             {
                 throw new SinkException(
                     $"A change of {command.Change.Table} cannot be sent to its actor. {overLimit.Message} Deploy a "

@@ -58,8 +58,8 @@ internal sealed class LocalServer : IAsyncDisposable
     {
         ServerProgram program = ServerProgram.Find(kind) ?? throw new InvalidOperationException(
             kind is ServerKind.MariaDb
-                ? "MariaDB is not installed: type sudo apt-get install mariadb-server."
-                : "MySQL is not installed: install micromamba, then type ./build.sh install.");
+                ? "MariaDB is not installed: run sudo apt-get install mariadb-server."
+                : "MySQL is not installed: install micromamba, then run ./build.sh install.");
         return await StartAsync(program, time, flags, cancellation);
     }
 

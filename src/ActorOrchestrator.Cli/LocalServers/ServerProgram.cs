@@ -103,7 +103,7 @@ internal sealed record ServerProgram(ServerKind Kind, string Executable, string?
         ProcessStartInfo start = Kind is ServerKind.MariaDb
             ? new(
                 OnPath("mariadb-install-db") ?? throw new InvalidOperationException(
-                    "mariadb-install-db is not installed: type sudo apt-get install mariadb-server."),
+                    "mariadb-install-db is not installed: run sudo apt-get install mariadb-server."),
                 [
                     // Given a user, the script would change the owner of the installed PAM plug-in.
                     .. flags.Where(flag => flag is not "--user=root"),

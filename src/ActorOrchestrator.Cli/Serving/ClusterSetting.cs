@@ -121,7 +121,7 @@ internal sealed class ClusterSetting
 
             if (!url.Contains("://", StringComparison.Ordinal))
             {
-                yield return $"--initial-cluster has {url} without a scheme. Type http://{url}.";
+                yield return $"--initial-cluster has {url} without a scheme. Use http://{url}.";
             }
         }
     }

@@ -32,7 +32,7 @@ public sealed class EtcdDiscovery : ServiceDiscovery
             settings = settings with
             {
                 Host = system.Provider.DefaultAddress.Host?.Trim('[', ']') ?? throw SettingsReader.Fault(
-                    "akka.discovery.etcd.host is empty, and there is no Akka.Remote to ask. Type this node's name."),
+                    "akka.discovery.etcd.host is empty, and there is no Akka.Remote to ask. Set this node's name."),
             };
         }
 

@@ -21,7 +21,7 @@ public sealed class EtcdFormation : IExtension
         var etcd = EtcdExtension.Get(system);
         if (system.Provider is not IClusterActorRefProvider)
         {
-            throw SettingsReader.Fault("Formation needs Akka.Cluster. Type akka.WithRemoting(…).WithClustering().");
+            throw SettingsReader.Fault("Formation needs Akka.Cluster. Call akka.WithRemoting(…).WithClustering().");
         }
 
         var cluster = Akka.Cluster.Cluster.Get(system);

@@ -67,7 +67,7 @@ public sealed class EtcdExtension : IExtension
         ClientSettings client = Settings.Client;
         EtcdAddress address = choice.Address ?? services?.GetService<EtcdAddress>() ?? client.Address
             ?? throw SettingsReader.Fault(
-                "No etcd is chosen. Type akka.WithEtcd(\"http://127.0.0.1:2379\"), or set akka.etcd.client.endpoints.");
+                "No etcd is chosen. Call akka.WithEtcd(\"http://127.0.0.1:2379\"), or set akka.etcd.client.endpoints.");
         var options = new EtcdClientOptions
         {
             User = client.User,

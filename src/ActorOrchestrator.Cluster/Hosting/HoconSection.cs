@@ -23,7 +23,7 @@ internal sealed class HoconSection(Config config, string path, List<string> faul
         _known.Add(key);
         if (config.GetValue(key) is { } value && !value.IsEmpty && !value.IsString())
         {
-            faults.Add($"AO-CLU-0200  {path}.{key} is a list or a section. Type one value.");
+            faults.Add($"AO-CLU-0200  {path}.{key} is a list or a section. Use a single value.");
             return "";
         }
 

@@ -11,12 +11,12 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0560",
                 "There is no user named root.",
                 "Authentication can only be enabled when a user root exists.",
-                "Type etcdctl user add root, then etcdctl user grant-role root root."),
+                "Run etcdctl user add root, then etcdctl user grant-role root root."),
             new(
                 "AO-ETC-0561",
                 "The user root does not have the role root.",
                 "Authentication can only be enabled when root has full access.",
-                "Type etcdctl user grant-role root root."),
+                "Run etcdctl user grant-role root root."),
             new(
                 "AO-ETC-0562",
                 "The user already exists.",

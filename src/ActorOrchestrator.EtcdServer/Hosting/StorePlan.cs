@@ -57,7 +57,7 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
         return options.DataDir is not null ? new StorePlan() : throw new ServerException(
             "AO-SRV-7001",
             $"No etcd is configured. Set {EmbeddedAccess.ConnectionSettings[0]} to a shared etcd, or "
-            + $"{Section}:InitialCluster to let three replicas carry the store. For a single process with a private "
+            + $"{Section}:InitialCluster to let three replicas host the store. For a single process with a private "
             + $"store, set {Section}:DataDir.");
     }
 

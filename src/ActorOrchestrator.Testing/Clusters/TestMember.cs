@@ -99,7 +99,7 @@ public sealed class TestMember
         ArgumentNullException.ThrowIfNull(command);
         return IsRunning
             ? Typed<TReply>(Process.Ask(command))
-            : throw new InvalidOperationException($"{Name} is not running. Type await cluster.RestartAsync({Name}).");
+            : throw new InvalidOperationException($"{Name} is not running. Call cluster.RestartAsync({Name}).");
     }
 
     /// <summary>The jobs of a kind, as its application sees them. Each call advances time until it is done.</summary>
@@ -109,7 +109,7 @@ public sealed class TestMember
     /// <exception cref="InvalidOperationException">The process is not running.</exception>
     public IJobs<TValue> Jobs<TValue>(string? kind = null) => IsRunning
         ? new SimulatedJobs<TValue>(Process.Jobs<TValue>(kind), _cluster.Time)
-        : throw new InvalidOperationException($"{Name} is not running. Type await cluster.RestartAsync({Name}).");
+        : throw new InvalidOperationException($"{Name} is not running. Call cluster.RestartAsync({Name}).");
 
     /// <summary>The name.</summary>
     public override string ToString() => Name;

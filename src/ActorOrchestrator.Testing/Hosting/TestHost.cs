@@ -70,7 +70,7 @@ public sealed class TestHost
         if (services.GetService<Orchestrator.TestHook>() is null)
         {
             throw new InvalidOperationException(
-                "The host was built without the action that TestHosts has passed. Type prepare(builder.Services) "
+                "The host was built without the action that TestHosts has passed. Call prepare(builder.Services) "
                 + "before Build, or web.ConfigureServices(prepare).");
         }
 
@@ -82,7 +82,7 @@ public sealed class TestHost
         if (_orchestrators.IsEmpty)
         {
             throw new InvalidOperationException(
-                $"The host {Name} has no orchestrator. Type services.AddActorOrchestrator(\"app\", o => …).");
+                $"The host {Name} has no orchestrator. Call services.AddActorOrchestrator(\"app\", o => …).");
         }
 
         _hasStarted = true;

@@ -95,8 +95,8 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
     /// actor that Akka restarts within the instance resumes from this one.</summary>
     TCheckpoint? LastCheckpoint => Checkpoint;
 
-    /// <summary>Stores the progress, and completes when etcd has it. While etcd is away, it waits.</summary>
-    /// <remarks>Of saves that wait together, only the last is written. An orderly stop writes those that were not
+    /// <summary>Stores the progress, and completes when etcd has it. It waits while etcd is unavailable.</summary>
+    /// <remarks>Of saves that wait together, only the last is written. A graceful stop writes those that were not
     /// awaited, too. If the handler of a delivery saves and the delivery is then not acknowledged, the message becomes
     /// a dead letter instead of being applied again.</remarks>
     /// <param name="checkpoint">Up to 256 KiB when it is encoded.</param>

@@ -40,7 +40,7 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
                 if (_neverLeads)
                 {
                     throw new InvalidOperationException(
-                        "AO-ORC-0107  This process never leads, since none of its reactors runs in the leader. Type "
+                        "AO-ORC-0107  This process never leads, since none of its reactors runs in the leader. Call "
                         + "o.AddReactor<MyReactor>(prefix), without ReactorScope.Member or Unfenced, for one.");
                 }
 

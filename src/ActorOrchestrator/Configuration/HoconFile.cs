@@ -103,7 +103,7 @@ internal static class HoconFile
                 "AO-CFG-0002",
                 $"{source} has no section {section}" + (all.Length > 0
                     ? $"; it has: {string.Join(", ", all)}."
-                    : $". Type {section} {{ }} around the options."),
+                    : $". Put {section} {{ }} around the options."),
                 source));
         }
     }

@@ -139,7 +139,7 @@ internal sealed class HoconKeys
             if (_text.At == before)
             {
                 throw new FormatException(
-                    $"The list that begins in line {line} is not closed before {_text}. Type \"]\" where it ends, "
+                    $"The list that begins in line {line} is not closed before {_text}. Add \"]\" where it ends, "
                     + "and values with such characters in quotes.");
             }
         }
@@ -149,7 +149,7 @@ internal sealed class HoconKeys
     {
         if (path.Length == LevelsMax)
         {
-            throw new FormatException($"Line {line} is nested deeper than {LevelsMax} levels. Type fewer.");
+            throw new FormatException($"Line {line} is nested deeper than {LevelsMax} levels. Reduce the nesting.");
         }
 
         path = path.Add(key);
@@ -158,5 +158,5 @@ internal sealed class HoconKeys
     }
 
     private FormatException Misplaced() =>
-        new($"{_text} belongs to no key and no value. Type values with such characters in quotes.");
+        new($"{_text} belongs to no key and no value. Put values with such characters in quotes.");
 }

@@ -37,7 +37,7 @@ internal sealed class HoconSubstitutions
             if (levels > HoconKeys.LevelsMax || parts > PartsMax)
             {
                 string fault = parts > PartsMax ? $"expands to more than {PartsMax} parts" : "refers to itself";
-                throw new FormatException($"${{{string.Join('.', to)}}} in line {line} {fault}. Type the value.");
+                throw new FormatException($"${{{string.Join('.', to)}}} in line {line} {fault}. Use the value.");
             }
         }
     }

@@ -75,7 +75,7 @@ internal static class OptionLayers
         string shown = string.Join('.', line.Path);
         if (line.Text is null || line.Misfit is not null)
         {
-            string misfit = line.Misfit ?? "has no value. Type one, or leave the key out.";
+            string misfit = line.Misfit ?? "has no value. Set one, or remove the key.";
             return new OptionFault("AO-CFG-0001", $"{shown} ({line.Source}) {misfit}");
         }
 

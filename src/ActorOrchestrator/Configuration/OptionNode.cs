@@ -44,7 +44,7 @@ internal sealed record OptionNode(string Key, string? Text, OptionSource Source,
         string? known = OptionNames.Find(Key, options.Select(option => option.Key));
         return new OptionLine(above.Add(known ?? OptionNames.AsKey(Key)), Text, Source)
         {
-            Misfit = Text is null && Below.Any() ? "is a section or a list. Type one value." : null,
+            Misfit = Text is null && Below.Any() ? "is a section or a list. Use a single value." : null,
         };
     }
 
@@ -54,6 +54,6 @@ internal sealed record OptionNode(string Key, string? Text, OptionSource Source,
         where Text is not null && OptionNames.IsSame(option.Key, Key)
         select new OptionLine([option.Key], null, Source)
         {
-            Misfit = $"belongs to no orchestrator. Type it below {orchestrator}.",
+            Misfit = $"belongs to no orchestrator. Move it below {orchestrator}.",
         };
 }

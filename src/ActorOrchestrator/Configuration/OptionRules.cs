@@ -17,7 +17,7 @@ internal static class OptionRules
         if (!hasClient && options.Etcd is null)
         {
             yield return new OptionFault(
-                "AO-CFG-0008", "No etcd is chosen. Type o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd().");
+                "AO-CFG-0008", "No etcd is chosen. Call o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd().");
         }
 
         if ((options.Reactors.Count == 0 && !options.HasJobs) || options.Reactors.Count > Limits.Reactors)
@@ -25,7 +25,7 @@ internal static class OptionRules
             yield return new OptionFault(
                 "AO-CFG-0001",
                 $"There are {options.Reactors.Count} reactors. Allowed: 1 to {Limits.Reactors}. "
-                    + "Type o.AddReactor<MyReactor>(KeyPrefix.Of(\"/orders/\")).");
+                    + "Call o.AddReactor<MyReactor>(KeyPrefix.Of(\"/orders/\")).");
         }
 
         foreach (string name in Twice(options.Reactors.Select(reactor => reactor.Name)))
@@ -33,19 +33,19 @@ internal static class OptionRules
             yield return new OptionFault(
                 "AO-CFG-0005",
                 $"Several reactors are called {name}. "
-                    + "Type o.AddReactor(\"another name\", prefix, () => …) for all but one.");
+                    + "Call o.AddReactor(\"another name\", prefix, () => …) for all but one.");
         }
 
         foreach (string name in Twice(options.Shells.Select(shell => shell.Name)))
         {
             yield return new OptionFault(
-                "AO-CFG-0005", $"Several actors are called {name}. Type another name for all but one.");
+                "AO-CFG-0005", $"Several actors are called {name}. Rename all but one.");
         }
 
         foreach (string name in Twice(options.Inputs.Select(input => input.Name)))
         {
             yield return new OptionFault(
-                "AO-CFG-0005", $"Several inputs are called {name}. Type another name for all but one.");
+                "AO-CFG-0005", $"Several inputs are called {name}. Rename all but one.");
         }
 
         foreach (int to in options.Migrations.Select(step => step.To).Where(to => to < 1 || to > options.SchemaVersion))
@@ -53,7 +53,7 @@ internal static class OptionRules
             yield return new OptionFault(
                 "AO-CFG-0001",
                 $"AddMigration(to: {to}) leads beyond schema-version = {options.SchemaVersion}. "
-                    + $"Allowed: 1 to {options.SchemaVersion}. Type o.Advanced.SchemaVersion = {Math.Max(1, to)}.");
+                    + $"Allowed: 1 to {options.SchemaVersion}. Set o.Advanced.SchemaVersion = {Math.Max(1, to)}.");
         }
     }
 
@@ -91,7 +91,7 @@ internal static class OptionRules
             {
                 yield return Fault(
                     options, name, path, "AO-CFG-0003",
-                    $"is not a path of a key. Type it with one slash before each segment: \"/{Repaired(path)}\".");
+                    $"is not a path of a key. Write it with one slash before each segment: \"/{Repaired(path)}\".");
             }
         }
     }
@@ -102,7 +102,7 @@ internal static class OptionRules
         select new OptionFault(
             "AO-CFG-0004",
             $"The prefix {reactor.Prefix} of {reactor.Name} lies in {options.ReservedPath}, which belongs to the "
-                + "orchestrator. Type another prefix, or another o.Advanced.ReservedPath.");
+                + "orchestrator. Use another prefix, or another o.Advanced.ReservedPath.");
 
     private static OptionFault Fault(OrchestratorOptions options, string name, string value, string code, string text)
     {

@@ -30,7 +30,7 @@ internal static class OptionText
             OptionKind.Switch => (ReadSwitch(text), "is neither on nor off."),
             OptionKind.Choice => (ReadChoice(text, type), $"is not one of: {string.Join(", ", Choices(type))}."),
             OptionKind.Prefix when KeyPrefix.FaultOf(text) is null => (KeyPrefix.Of(text), ""),
-            OptionKind.Prefix => (null, $"is not a prefix. Type \"/{text.Trim('/')}/\"."),
+            OptionKind.Prefix => (null, $"is not a prefix. Use \"/{text.Trim('/')}/\"."),
             _ => (text, ""),
         };
         value = read!;
@@ -75,15 +75,15 @@ internal static class OptionText
 
         if (SplitUnit(text) is not var (number, unit))
         {
-            return (null, "is not a duration. Type a number and ms, s, m or h, such as 10s.");
+            return (null, "is not a duration. Use a number and ms, s, m or h, such as 10s.");
         }
 
         long ticks = unit is "d" or "day" or "days" ? TimeSpan.TicksPerDay : TimeUnits.TicksOf(unit);
         decimal most = TimeSpan.MaxValue.Ticks;
         return ticks == 0
             ? (null, unit.Length == 0
-                ? $"has no unit. Type {text}ms or {text}s."
-                : $"has the unknown unit \"{unit}\". Type ms, s, m or h.")
+                ? $"has no unit. Use {text}ms or {text}s."
+                : $"has the unknown unit \"{unit}\". Use ms, s, m or h.")
             : number > most / ticks ? (null, "is too long.") : (new TimeSpan((long)(number * ticks)), "");
     }
 
@@ -91,15 +91,15 @@ internal static class OptionText
     {
         if (SplitUnit(text) is not var (number, unit))
         {
-            return (null, "is not a size. Type a number and B, KiB or MiB, such as 64MiB.");
+            return (null, "is not a size. Use a number and B, KiB or MiB, such as 64MiB.");
         }
 
         long bytes = Sizes.FirstOrDefault(size => size.Name.Equals(unit, StringComparison.Ordinal)).Bytes;
         decimal most = type == typeof(int) ? int.MaxValue : long.MaxValue;
         return bytes == 0
             ? (null, unit.Length == 0
-                ? $"has no unit. Type {text}B or {text}KiB."
-                : $"has the unknown unit \"{unit}\". Type B, KiB or MiB.")
+                ? $"has no unit. Use {text}B or {text}KiB."
+                : $"has the unknown unit \"{unit}\". Use B, KiB or MiB.")
             : number > most / bytes ? (null, "is too large.")
             : (Convert.ChangeType(decimal.Floor(number * bytes), type, CultureInfo.InvariantCulture), "");
     }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys.Json;
@@ -139,6 +140,7 @@ public static class ActorOptionsExtensions
     /// </remarks>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="name">Letters, digits and hyphens; the same in every process.</param>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static OrchestratorOptions AddLeaderActor<TActor>(this OrchestratorOptions options, string name)
         where TActor : ActorBase
     {

@@ -14,7 +14,7 @@ internal sealed class StartedHealthCheck(OrchestratorDirectory directory, IEnume
         return Task.FromResult(
             missing is not null ? OrchestratorHealthCheck.NotStarted($"the orchestrator \"{missing}\" has not started")
             : directory.IsEmpty ? OrchestratorHealthCheck.NotStarted(
-                "no orchestrator has started. Type akka.WithOrchestrator<MyReactor>(…) in AddAkka, or "
+                "no orchestrator has started. Call akka.WithOrchestrator<MyReactor>(…) in AddAkka, or "
                 + "services.AddActorOrchestrator(…)")
             : HealthCheckResult.Healthy());
     }

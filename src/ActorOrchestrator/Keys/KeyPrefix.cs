@@ -66,13 +66,13 @@ public sealed record KeyPrefix
     /// <summary>What is wrong with a path, with what to type instead; null if nothing is.</summary>
     internal static string? FaultOf(string path) => path switch
     {
-        "" => "A prefix cannot be empty. To watch every key, type KeyPrefix.EntireStore().",
+        "" => "A prefix cannot be empty. To watch every key, use KeyPrefix.EntireStore().",
         ['/', ..] when path.Contains("//", StringComparison.Ordinal) =>
-            $"The prefix \"{path}\" has an empty segment. Type one slash where there are two.",
+            $"The prefix \"{path}\" has an empty segment. Remove the extra slash.",
         ['/', ..] when path.Any(char.IsControl) =>
-            "The prefix has a control character. Type printable text.",
+            "The prefix has a control character. Use printable text.",
         ['/', ..] => null,
-        _ => $"The prefix \"{path}\" must begin with \"/\". Type KeyPrefix.Of(\"/{path.TrimEnd('/')}/\").",
+        _ => $"The prefix \"{path}\" must begin with \"/\". Use KeyPrefix.Of(\"/{path.TrimEnd('/')}/\").",
     };
 
     /// <summary>The keys below a path that the orchestrator has made itself.</summary>

@@ -74,7 +74,7 @@ public sealed class KeySchema
         if (template.HasHole == one)
         {
             throw new ArgumentException(
-                one ? $"\"{text}\" names many keys: type Table." : $"\"{text}\" names one key: type Single.",
+                one ? $"\"{text}\" names many keys: use Table." : $"\"{text}\" names one key: use Single.",
                 nameof(text));
         }
 
@@ -83,7 +83,7 @@ public sealed class KeySchema
             if (_templates.Find(template.Overlaps) is { } other)
             {
                 throw new ArgumentException(
-                    $"AO-CFG-0006  A key can be both {template.Text} and {other.Text}. Allowed: keys of one kind. Type "
+                    $"AO-CFG-0006  A key can be both {template.Text} and {other.Text}. Allowed: keys of one kind. Use "
                     + "another first segment for one of them.",
                     nameof(text));
             }

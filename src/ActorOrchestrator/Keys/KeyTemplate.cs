@@ -55,7 +55,7 @@ internal sealed class KeyTemplate
         return fault is null
             ? new KeyTemplate(prefix, text, segments, holes is [var at] ? at : -1)
             : throw new ArgumentException(
-                $"The template \"{text}\" {fault}. Type for example account/{{id}} or info/{{path*}}.", nameof(text));
+                $"The template \"{text}\" {fault}. Use a form like account/{{id}} or info/{{path*}}.", nameof(text));
     }
 
     /// <summary>The key of an id.</summary>

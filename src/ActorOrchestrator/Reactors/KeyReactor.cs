@@ -252,7 +252,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
                 Lookup<TValue>.Found found => Reconcile(id, found.Value, snapshot, context),
                 Lookup<TValue>.Absent => Removed(id, snapshot, context),
                 _ => KeyResult.Done, // Its value cannot be read: it is in quarantine until it changes.
-            } ?? throw new InvalidOperationException("The reactor returned null. Type return KeyResult.Done.");
+            } ?? throw new InvalidOperationException("The reactor returned null. Return KeyResult.Done.");
         }
         catch (Exception fault)
         {

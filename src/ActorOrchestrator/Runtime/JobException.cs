@@ -1,15 +1,47 @@
 namespace ActorOrchestrator;
 
-/// <summary>A job could not be read or changed, or a message has no reply.</summary>
+/// <summary>A job or an entity could not be read or changed, or a message has no reply.</summary>
+/// <example><code>
+/// catch (JobException refusal) when (refusal.Code is JobException.InboxFullCode)
+/// </code></example>
 public sealed class JobException : Exception
 {
-    internal const string NotFoundCode = "AO-JOB-0301";
-    internal const string NoReplyCode = "AO-JOB-0322";
+    /// <summary>There is no such job, kind or process.</summary>
+    public const string NotFoundCode = "AO-JOB-0301";
+
+    /// <summary>An id, a value, a state or a message exceeds its limit. A retry fails again.</summary>
+    public const string LimitExceededCode = "AO-JOB-0302";
+
+    /// <summary>What is stored does not fit the types of this program.</summary>
+    public const string UnreadableCode = "AO-JOB-0303";
+
+    /// <summary>etcd has failed the request. See <see cref="IsOutcomeUnknown"/> before you repeat it.</summary>
+    public const string StoreFailedCode = "AO-JOB-0305";
+
+    /// <summary>This instance no longer owns its job, and must stop.</summary>
+    public const string JobLostCode = "AO-JOB-0310";
+
+    /// <summary>The type of a message or a reply is not registered, or cannot be encoded or decoded.</summary>
+    public const string MessageTypeCode = "AO-JOB-0320";
+
+    /// <summary>A message was not delivered, and never will be.</summary>
+    public const string NotDeliveredCode = "AO-JOB-0321";
+
+    /// <summary>A message may have been handled, but has no reply. Repeat a call to an entity with the same id.
+    /// </summary>
+    public const string NoReplyCode = "AO-JOB-0322";
+
+    /// <summary>The handler has thrown, or the actor has replied with a failure or another type. See
+    /// <see cref="ExceptionType"/>.</summary>
+    public const string HandlerFailedCode = "AO-JOB-0323";
+
+    /// <summary>An inbox or the store has no room for a command or a reminder. A later attempt may succeed.</summary>
+    public const string InboxFullCode = "AO-JOB-0330";
 
     internal JobException(string code, string reason, bool isOutcomeUnknown = false, Exception? cause = null)
         : base($"{code}  {reason}", cause) => (Code, IsOutcomeUnknown) = (code, isOutcomeUnknown);
 
-    /// <summary>Such as AO-JOB-0301.</summary>
+    /// <summary>Such as AO-JOB-0301. The constants of this class name the common ones.</summary>
     public string Code { get; }
 
     /// <summary>Whether the change may have been made, or the message delivered. If false, either it was not and

@@ -36,7 +36,7 @@ public sealed class SettingsTests : Scene
                 "akka.coordination.lease.etcd.prefix is \"/\". Allowed: a path such as \"/akka/lease\".",
                 "akka.coordination.lease.etcd.heartbeat-timeout is \"2500ms\". Allowed: 2s to 1h, in whole seconds.",
                 "akka.coordination.lease.etcd.patience is \"5\". Allowed: 0s to 1d.",
-                "akka.etcd.formation.name is a list or a section. Type one value.",
+                "akka.etcd.formation.name is a list or a section. Use a single value.",
                 "akka.etcd.formation.new-cluster is \"maybe\". Allowed: on or off.",
                 "akka.etcd.formation.member-tll is not a key. Did you mean member-ttl?",
                 "akka.etcd.owner-proxy.buffer-size is \"0\". Allowed: 1 to 100000.",

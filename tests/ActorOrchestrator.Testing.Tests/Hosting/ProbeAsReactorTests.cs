@@ -30,7 +30,7 @@ public sealed class ProbeAsReactorTests() : TestKit("akka.test.single-expect-def
         ReactorTick next = await probe.ExpectMsgAsync<ReactorTick>();
         Assert.Equal("full", next.Snapshot.Get(Stock, "tea").OrElse(""));
 
-        // An orderly stop would wait for the probe's next reply.
+        // A graceful shutdown would wait for the probe's next reply.
         await hosts.KillAsync(hosts["a"]);
     }
 }

@@ -78,21 +78,21 @@ public sealed class HostConfigurationTests : IDisposable
         Assert.Equal(
             [
                 "AO-CFG-0001 ask-timeout (appsettings.json, ActorOrchestrator:AskTimeout) belongs to no orchestrator. "
-                    + "Type it below bank.",
+                    + "Move it below bank.",
                 "AO-CFG-0002 campain-rate (appsettings.json, ActorOrchestrator:bank:CampainRate) is not a key. "
                     + "Did you mean campaign-rate?",
                 "AO-CFG-0001 drain-timeout (appsettings.json, ActorOrchestrator:bank:DrainTimeout) is a section "
-                    + "or a list. Type one value.",
+                    + "or a list. Use a single value.",
                 "AO-CFG-0002 Taller (appsettings.json, ActorOrchestrator:bank:Reactors:Taller) is not a reactor. "
                     + "Did you mean Teller?",
                 "AO-CFG-0002 tick-brust (appsettings.json, ActorOrchestrator:bank:Reactors:Teller:TickBrust) "
                     + "is not a key. Did you mean tick-burst?",
                 "AO-CFG-0001 session-ttl = 20 (appsettings.json, ActorOrchestrator:bank:SessionTtl) has no unit. "
-                    + "Type 20ms or 20s.",
+                    + "Use 20ms or 20s.",
                 "AO-CFG-0001 takeover-delay (appsettings.json, ActorOrchestrator:bank:TakeoverDelay) has no value. "
-                    + "Type one, or leave the key out.",
+                    + "Set one, or remove the key.",
                 "AO-CFG-0001 txn-timeout (appsettings.json, ActorOrchestrator:bank:TxnTimeout) is a section "
-                    + "or a list. Type one value.",
+                    + "or a list. Use a single value.",
             ],
             _options.Faults.OrderBy(fault => fault.Source!.Name, StringComparer.Ordinal)
                 .Select(fault => $"{fault.Code} {fault.Text}"));
@@ -124,9 +124,9 @@ public sealed class HostConfigurationTests : IDisposable
         Assert.Equal(TimeSpan.FromSeconds(30), _options.TxnTimeout);
         Assert.Equal(
             [
-                "session-ttl = 5 (ACTORORCHESTRATOR__BANK__SESSIONTTL) has no unit. Type 5ms or 5s.",
+                "session-ttl = 5 (ACTORORCHESTRATOR__BANK__SESSIONTTL) has no unit. Use 5ms or 5s.",
                 "ask-timeout = 20 (appsettings.json, ActorOrchestrator:bank:AskTimeout) has no unit. "
-                    + "Type 20ms or 20s.",
+                    + "Use 20ms or 20s.",
             ],
             _options.Faults.Select(fault => fault.Text));
     }
@@ -159,7 +159,7 @@ public sealed class HostConfigurationTests : IDisposable
             [
                 "Configuration of orchestrator \"bank\" is not usable (2 errors):",
                 "AO-CFG-0001  ask-timeout = 3 (appsettings.json, ActorOrchestrator:bank:AskTimeout) has no unit. "
-                    + "Type 3ms or 3s.",
+                    + "Use 3ms or 3s.",
                 "AO-CFG-0001  session-ttl = 1 s (appsettings.json, ActorOrchestrator:bank:SessionTtl) is below 2 s. "
                     + "Allowed: 2 s to 1 h, in whole seconds; 10 s is the default.",
             ],

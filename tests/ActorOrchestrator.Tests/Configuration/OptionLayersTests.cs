@@ -75,21 +75,21 @@ public sealed class OptionLayersTests : IDisposable
 
         Assert.Equal(
             [
-                "AO-CFG-0001 election (:8) has no value. Type one, or leave the key out.",
-                "AO-CFG-0001 session-ttl = 20 (:3) has no unit. Type 20ms or 20s.",
+                "AO-CFG-0001 election (:8) has no value. Set one, or remove the key.",
+                "AO-CFG-0001 session-ttl = 20 (:3) has no unit. Use 20ms or 20s.",
                 "AO-CFG-0002 Taller (:5) is not a reactor. Did you mean Teller?",
                 "AO-CFG-0002 campain-rate (:2) is not a key. Did you mean campaign-rate?",
                 "AO-CFG-0002 colour (:7) is not a key. All keys are listed in hocon/reference.conf.",
                 "AO-CFG-0002 sesionttl (ACTORORCHESTRATOR__BANK__SESIONTTL) is not a key. Did you mean session-ttl?",
                 "AO-CFG-0002 tick-brust (:6) is not a key. Did you mean tick-burst?",
-                "AO-CFG-0003 root = bank (:4) is not a prefix. Type \"/bank/\".",
+                "AO-CFG-0003 root = bank (:4) is not a prefix. Use \"/bank/\".",
             ],
             Faults(file));
     }
 
     [Theory]
     [InlineData("actororchestrator.bnak { }", "; it has: bnak.")]
-    [InlineData("session-ttl = 1s", ". Type actororchestrator.bank { } around the options.")]
+    [InlineData("session-ttl = 1s", ". Put actororchestrator.bank { } around the options.")]
     public void A_file_that_says_nothing_is_a_mistake(string text, string fault)
     {
         string file = File("a.conf", text);

@@ -29,28 +29,28 @@ public sealed class OptionTextTests
         Assert.Equal(bytes, Read<int>(OptionKind.Size, text));
 
     [Theory]
-    [InlineData(nameof(OptionKind.Duration), typeof(TimeSpan), "50", "has no unit. Type 50ms or 50s.")]
+    [InlineData(nameof(OptionKind.Duration), typeof(TimeSpan), "50", "has no unit. Use 50ms or 50s.")]
     [InlineData(
         nameof(OptionKind.Duration), typeof(TimeSpan), "5 parsecs",
-        "has the unknown unit \"parsecs\". Type ms, s, m or h.")]
+        "has the unknown unit \"parsecs\". Use ms, s, m or h.")]
     [InlineData(
         nameof(OptionKind.Duration), typeof(TimeSpan), "soon",
-        "is not a duration. Type a number and ms, s, m or h, such as 10s.")]
+        "is not a duration. Use a number and ms, s, m or h, such as 10s.")]
     [InlineData(
         nameof(OptionKind.Duration), typeof(TimeSpan), "-1s",
-        "is not a duration. Type a number and ms, s, m or h, such as 10s.")]
+        "is not a duration. Use a number and ms, s, m or h, such as 10s.")]
     [InlineData(nameof(OptionKind.Duration), typeof(TimeSpan), "99999999999h", "is too long.")]
-    [InlineData(nameof(OptionKind.Size), typeof(int), "64", "has no unit. Type 64B or 64KiB.")]
+    [InlineData(nameof(OptionKind.Size), typeof(int), "64", "has no unit. Use 64B or 64KiB.")]
     [InlineData(
         nameof(OptionKind.Size), typeof(int), "64mib",
-        "has the unknown unit \"mib\". Type B, KiB or MiB.")]
+        "has the unknown unit \"mib\". Use B, KiB or MiB.")]
     [InlineData(nameof(OptionKind.Size), typeof(int), "4GiB", "is too large.")]
     [InlineData(nameof(OptionKind.Number), typeof(int), "1.5", "is not a whole number.")]
     [InlineData(nameof(OptionKind.Number), typeof(int), "3000000000", "is not a whole number.")]
     [InlineData(nameof(OptionKind.Number), typeof(double), "much", "is not a number.")]
     [InlineData(nameof(OptionKind.Switch), typeof(bool), "yes", "is neither on nor off.")]
     [InlineData(nameof(OptionKind.Choice), typeof(ReactorFault), "panic", "is not one of: backoff, resign, stop-tree.")]
-    [InlineData(nameof(OptionKind.Prefix), typeof(KeyPrefix), "orders", "is not a prefix. Type \"/orders/\".")]
+    [InlineData(nameof(OptionKind.Prefix), typeof(KeyPrefix), "orders", "is not a prefix. Use \"/orders/\".")]
     public void What_is_wrong_is_told_with_what_to_type(string kind, Type type, string text, string fault) =>
         Assert.Equal(fault, OptionText.Read(Enum.Parse<OptionKind>(kind), type, text, out _));
 

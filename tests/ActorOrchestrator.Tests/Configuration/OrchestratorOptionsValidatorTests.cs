@@ -39,7 +39,7 @@ public sealed class OrchestratorOptionsValidatorTests
                 "AO-CFG-0002  campainrate (ACTORORCHESTRATOR__BANK__CAMPAINRATE) is not a key. "
                     + "Did you mean campaign-rate?",
                 "AO-CFG-0003  election = \"owner/\" (code) is not a path of a key. "
-                    + "Type it with one slash before each segment: \"/owner\".",
+                    + "Write it with one slash before each segment: \"/owner\".",
                 "AO-CFG-0001  session-ttl = 500 ms (code) is below 2 s. "
                     + "Allowed: 2 s to 1 h, in whole seconds; 10 s is the default.",
                 "AO-CFG-0001  reactors.Teller.tick-interval = 0 s (code) is below 1 ms. "

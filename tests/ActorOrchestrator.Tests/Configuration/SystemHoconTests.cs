@@ -61,9 +61,9 @@ public sealed class SystemHoconTests : IDisposable
             [
                 "Configuration of orchestrator \"bank\" is not usable (5 errors):",
                 "AO-CFG-0002  campain-rate (HOCON of the actor system) is not a key. Did you mean campaign-rate?",
-                "AO-CFG-0001  ask-timeout = 3 (HOCON of the actor system) has no unit. Type 3ms or 3s.",
+                "AO-CFG-0001  ask-timeout = 3 (HOCON of the actor system) has no unit. Use 3ms or 3s.",
                 "AO-CFG-0001  drain-timeout (HOCON of the actor system) is a section or a list. "
-                    + "Type one value.",
+                    + "Use a single value.",
                 "AO-CFG-0001  session-ttl = 1 s (HOCON of the actor system) is below 2 s. "
                     + "Allowed: 2 s to 1 h, in whole seconds; 10 s is the default.",
                 "AO-CFG-0001  txn-timeout = 0 s (code) is below 100 ms. Allowed: 100 ms to 1 m; 10 s is the default.",

@@ -90,10 +90,10 @@ public sealed class HostTests
         Assert.Equal(
             [
                 "Configuration of orchestrator \"bank\" is not usable (3 errors):",
-                "AO-CFG-0008  No etcd is chosen. Type o.UseEtcd(\"http://127.0.0.1:2379\"), "
+                "AO-CFG-0008  No etcd is chosen. Call o.UseEtcd(\"http://127.0.0.1:2379\"), "
                     + "or o.UseEmbeddedEtcd().",
                 "AO-CFG-0001  There are 0 reactors. Allowed: 1 to 64. "
-                    + "Type o.AddReactor<MyReactor>(KeyPrefix.Of(\"/orders/\")).",
+                    + "Call o.AddReactor<MyReactor>(KeyPrefix.Of(\"/orders/\")).",
                 "AO-CFG-0001  txn-timeout = 0 s (code) is below 100 ms. "
                     + "Allowed: 100 ms to 1 m; 10 s is the default.",
             ],

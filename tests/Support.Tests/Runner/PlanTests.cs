@@ -25,6 +25,17 @@ public sealed class PlanTests
     public void A_project_whose_program_is_missing_still_runs_so_that_its_tests_are_reported(string options) =>
         Assert.Equal(Jobs(PlanOf(There, options)), Jobs(PlanOf(Missing, options)));
 
+    [Theory]
+    [InlineData("--library", false)]
+    [InlineData("--unit", true)]
+    public void Library_leaves_out_the_other_projects(string option, bool coversOthers)
+    {
+        var selection = Selection.Parse([option]);
+
+        Assert.True(selection.Covers(new TestProject("Own", []) { IsOfLibrary = true }));
+        Assert.Equal(coversOthers, selection.Covers(new TestProject("Other", [])));
+    }
+
     [Fact]
     public void Repeat_runs_again_what_passed_or_failed_each_round_with_its_own_files()
     {

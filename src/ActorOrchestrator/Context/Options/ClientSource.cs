@@ -18,7 +18,7 @@ internal sealed record ClientSource(
     public static ClientSource Embedded(IServiceProvider? services)
     {
         EtcdAddress address = services?.GetService<EtcdAddress>() ?? throw new InvalidOperationException(
-            "The container has no embedded etcd. Type services.AddEmbeddedEtcd(\"data\") before the orchestrator.");
+            "The container has no embedded etcd. Call services.AddEmbeddedEtcd(\"data\") before the orchestrator.");
         return Local(address, services.GetService<EmbeddedAccess>());
     }
 

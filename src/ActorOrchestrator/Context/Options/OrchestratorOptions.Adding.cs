@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -136,6 +137,7 @@ public sealed partial class OrchestratorOptions
     }
 
     /// <summary>The older name of <see cref="AddActor"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make) => AddActor(name, make);
 
     /// <summary>Lets every member send inputs of a type to the leader's reactors. A follower forwards

@@ -42,7 +42,7 @@ internal sealed class Instruments : IDisposable
         ListDuration = _meter.CreateHistogram<double>(
             "actororchestrator.list.duration", "s", "How long it took to read all keys.");
         Campaigns = _meter.CreateCounter<long>(
-            "actororchestrator.campaigns", "{campaign}", "Elections won, and tenures by how they ended.");
+            "actororchestrator.campaigns", "{campaign}", "Elections won, and leadership terms by how they ended.");
         Restarts = _meter.CreateCounter<long>(
             "actororchestrator.actor.restarts", "{restart}", "Trees that were rebuilt, by the actor that failed.");
         JobsRunning = _meter.CreateUpDownCounter<long>(

@@ -115,7 +115,7 @@ internal sealed partial class TreeTelemetry
     [LoggerMessage(
         2506, LogLevel.Information,
         "The reactor ticks {Rate:0.##} times a second while nothing changes; its own code takes {Percent:0.###} % of "
-            + "a core for that. To tick only on changes, inputs and RequeueAfter, type "
+            + "a core for that. To tick only on changes, inputs and RequeueAfter, pass "
             + "configure: r => r.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan in AddReactor.",
         EventName = "IdleTicks")]
     public partial void IdleTicks(double rate, double percent);
@@ -184,7 +184,7 @@ internal sealed partial class TreeTelemetry
     public partial void GroupQuarantined(string group, string code, string reason);
 
     [LoggerMessage(
-        3006, LogLevel.Error, "{Code} The store says that the tenure is over. Nothing is written any more.",
+        3006, LogLevel.Error, "{Code} The store says that the leadership term has ended. Writes have stopped.",
         EventName = "Fenced")]
     public partial void Fenced(string code);
 

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 
 namespace ActorOrchestrator;
@@ -6,12 +7,15 @@ namespace ActorOrchestrator;
 public static class Patch
 {
     /// <summary>Deletes the key. Deleting an absent key has no effect.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static PatchEnd Delete { get; } = new(PatchKind.Delete, "", "");
 
     /// <summary>Leaves the key as it is. It counts as read.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static PatchEnd Unchanged { get; } = new(PatchKind.Unchanged, "", "");
 
     /// <summary>Leaves this patch out, as if the group did not have it.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static PatchEnd Ignore { get; } = new(PatchKind.Ignore, "", "");
 
     /// <summary>Writes a value.</summary>
@@ -23,11 +27,13 @@ public static class Patch
     /// <summary>The group cannot be committed yet: it is tried again when something has changed, for 10
     /// seconds.</summary>
     /// <param name="reason">A human-readable reason for waiting.</param>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static PatchEnd RetryLater(string reason) => new(PatchKind.RetryLater, "", reason);
 
     /// <summary>Aborts the whole group.</summary>
     /// <param name="code">An error code defined by the application.</param>
     /// <param name="reason">A human-readable explanation.</param>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public static PatchEnd Abort(string code, string reason) => new(PatchKind.Abort, code, reason);
 }
 
@@ -35,9 +41,11 @@ public static class Patch
 /// <param name="Kind">The kind of result.</param>
 /// <param name="Code">For an abort.</param>
 /// <param name="Reason">For an abort or a retry.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PatchEnd(PatchKind Kind, string Code, string Reason);
 
 /// <summary>Results of a patch that have no value.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PatchKind
 {
     /// <summary>The key stays.</summary>

@@ -119,5 +119,5 @@ internal sealed class PatchScope(
 
 /// <summary>A patch enumerates keys, and nothing guards those that are not there yet.</summary>
 internal sealed class UnguardedReadException() : InvalidOperationException(
-    "AO-TXN-3012  A patch enumerates keys, and nothing guards those that are not there yet. Type "
+    "AO-TXN-3012  A patch enumerates keys, and nothing guards those that are not there yet. Call "
     + "group.With(Isolation.SerializablePrefix), with a guarded prefix that has all of them.");

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace ActorOrchestrator;
 
 /// <summary>The result of checking a key. The store verifies it again when the group is committed.</summary>
@@ -17,6 +19,7 @@ public sealed record Requirement(RequirementKind Kind, string Code, string Reaso
 }
 
 /// <summary>Results of a check.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RequirementKind
 {
     /// <summary>The key is as it must be.</summary>

@@ -121,7 +121,7 @@ public sealed partial class Snapshot
         }
 
         throw new InvalidOperationException(
-            $"There is no view {typeof(TView).Name}. Type AddView<{typeof(TView).Name}>() beside the reactor.");
+            $"There is no view {typeof(TView).Name}. Call AddView<{typeof(TView).Name}>() beside the reactor.");
     }
 
     private IEnumerable<KeyValuePair<TId, Lookup<T>>> Read<TId, T>(

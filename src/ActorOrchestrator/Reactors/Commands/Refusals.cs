@@ -10,7 +10,7 @@ internal static class Refusals
 
     public static Refused NoCodec { get; } = NotOwner with
     {
-        Message = $"{NotOwner.Message} To send this input from any member, type o.AddInput<T>(name, codec).",
+        Message = $"{NotOwner.Message} To send this input from any member, call o.AddInput<T>(name, codec).",
     };
 
     public static Refused QueueFull { get; } = new(

@@ -107,7 +107,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
                 TickResult result => result,
                 Exception fault => throw new InvalidOperationException(fault.Message, fault),
                 var other => throw new InvalidOperationException(
-                    $"The actor replied with {other.GetType().Name}. Type Sender.Tell(TickResult.Nothing)."),
+                    $"The actor replied with {other.GetType().Name}. Call Sender.Tell(TickResult.Nothing)."),
             }))!);
         }
     }
@@ -267,7 +267,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
 
     private static TickResult Whole(TickResult? result) => result switch
     {
-        null => throw new InvalidOperationException("The reactor returned null. Type return TickResult.Nothing."),
+        null => throw new InvalidOperationException("The reactor returned null. Return TickResult.Nothing."),
         TickResult.Continue go when go.Groups.IsDefault || go.Effects.IsDefault || go.Effects.Contains(null!) =>
             throw new InvalidOperationException("The reactor returned a null list or a null effect."),
         TickResult.Finished { Groups.IsDefault: true } =>

@@ -93,7 +93,7 @@ internal sealed class OrderQueue(
         string name = order.Input!;
         if (tree.Options.Inputs.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal)) is not { } codec)
         {
-            return Refusals.BadInput(name, "is unknown to the leader. Type o.AddInput on every member.");
+            return Refusals.BadInput(name, "is unknown to the leader. Call o.AddInput on every member.");
         }
 
         try

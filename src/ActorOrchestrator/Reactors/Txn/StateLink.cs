@@ -70,7 +70,7 @@ internal sealed class StateLink(ICarrier carrier, TxnSpec spec, TxnChain chain, 
     {
         spec.Permit.Gate.Close();
         spec.Tree.Telemetry.Fenced(fenced.Code);
-        Abandon(fenced.Code, "the tenure is over");
+        Abandon(fenced.Code, "the leadership term has ended");
         CloseIfAsked();
         carrier.TellParent(new TreeProtocol.Fenced(fenced.Loss));
     }

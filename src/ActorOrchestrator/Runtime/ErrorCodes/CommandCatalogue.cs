@@ -50,7 +50,7 @@ internal static class CommandCatalogue
             "AO-CFG-0008",
             "No etcd is chosen.",
             "UseEtcd was not called, and the container has no IEtcdClient.",
-            "Type o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd()."),
+            "Call o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd()."),
         new(
             "AO-CFG-0009",
             "A reactor cannot be created.",
@@ -92,7 +92,7 @@ internal static class CommandCatalogue
             "This process never leads.",
             "The program waits for leadership, but none of its reactors runs in the leader, so it does not take part "
                 + "in the election.",
-            "Type o.AddReactor<MyReactor>(prefix), without ReactorScope.Member or Unfenced, for one reactor."),
+            "Call o.AddReactor<MyReactor>(prefix), without ReactorScope.Member or Unfenced, for one reactor."),
         new(
             "AO-ORC-0108",
             "An update conflicted with other writers on every attempt.",

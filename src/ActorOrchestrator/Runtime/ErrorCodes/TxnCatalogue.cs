@@ -40,7 +40,7 @@ internal static class TxnCatalogue
             "Do what the reason says. The group is quarantined, and tried again when one of its keys changes."),
         new(
             "AO-TXN-3007",
-            "The tenure or session of the writer is over.",
+            "The writer's leadership term or session has ended.",
             "Another member leads, or the session was lost, before the group was committed.",
             "No action is needed: the next leader decides again, from its own snapshot."),
         new(
@@ -62,12 +62,12 @@ internal static class TxnCatalogue
             "AO-TXN-3011",
             "The absence of a key cannot be proved.",
             "The key may vanish with a lease, which leaves no trace that the group's guard could see.",
-            "Type .With(isolation, AbsenceGuard.Hold) for the group."),
+            "Call .With(isolation, AbsenceGuard.Hold) for the group."),
         new(
             "AO-TXN-3012",
             "A patch enumerates keys that nothing guards.",
             "Keys that are added concurrently would not be noticed.",
-            "Type .With(Isolation.SerializablePrefix) for the group."),
+            "Call .With(Isolation.SerializablePrefix) for the group."),
         new(
             "AO-TXN-3013",
             "A value begins with bytes that are reserved.",

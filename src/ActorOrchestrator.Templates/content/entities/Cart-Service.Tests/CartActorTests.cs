@@ -23,6 +23,17 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
     }
 
     [Fact]
+    public async Task The_nightly_report_counts_the_carts()
+    {
+        await using TestHosts host = await TestHosts.StartOneAsync(
+            Sys, o => o.AddEntities<CartActor, Cart>("carts").AddSchedule<CartReport>("report", "0 3 * * *"));
+        await host.Entities<Cart>().CallAsync("ann", new AddItem("tea"));
+
+        await EventFilter.Info(contains: "Open carts: 1")
+            .ExpectOneAsync(() => host.AdvanceCalendarAsync(TimeSpan.FromDays(1)));
+    }
+
+    [Fact]
     public async Task A_request_that_is_repeated_after_a_crash_gets_its_first_reply()
     {
         await using TestHosts hosts = TestHosts.Of(prepare => new WebApplicationFactory<Program>()

@@ -7,7 +7,10 @@ WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 
 // The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
 builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
-builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd().AddEntities<CartActor, Cart>("carts"));
+builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
+    .AddEntities<CartActor, Cart>("carts")
+    .AddSchedule<CartReport>("report", "0 3 * * *"));
+builder.Services.AddHealthChecks().AddActorOrchestrator();
 builder.Services.AddActorOrchestratorWeb();
 
 // Every process answers, wherever the actor runs. A request that repeats its id gets the first reply.
@@ -16,5 +19,7 @@ app.MapPut("/carts/{id}/items/{request}", (string id, string request, AddItem it
     carts.CallAsync<int>(id, item, id: request));
 app.MapGet("/carts/{id}", async (string id, IEntities<Cart> carts) =>
     await carts.GetStateAsync(id) is { } cart ? Results.Ok(cart) : Results.NotFound());
+app.MapHealthChecks("/livez", new() { Predicate = check => check.Tags.Contains("live") });
+app.MapHealthChecks("/readyz", new() { Predicate = check => check.Tags.Contains("ready") });
 app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
 app.Run();

@@ -49,7 +49,7 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical, bool confi
         return guarding.Absence is AbsenceGuard.Epoch && scope.AbsentOfLeases is { } key
             ? Rejected(
                 "AO-TXN-3011",
-                $"{key} is absent, and leases delete such keys. Type group.With(isolation, AbsenceGuard.Hold).")
+                $"{key} is absent, and leases delete such keys. Call group.With(isolation, AbsenceGuard.Hold).")
             : new Evaluation.Ready(scope);
     }
 

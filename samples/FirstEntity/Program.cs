@@ -1,0 +1,33 @@
+using ActorOrchestrator;
+using ActorOrchestrator.EtcdServer;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
+builder.Services.AddConfiguredEtcd("data");
+builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd().AddEntities<Account, Balance>("accounts"));
+using IHost host = builder.Build();
+await host.StartAsync();
+
+IEntities<Balance> accounts = host.Services.GetRequiredService<IEntities<Balance>>();
+long cents = await accounts.CallAsync<long>("ann", new Deposit(500));
+Console.WriteLine($"Ann has {cents} cents."); // 500 more with each run.
+await host.StopAsync();
+
+internal sealed record Balance(long Cents);
+
+internal sealed record Deposit(long Cents);
+
+// When a handler returns, its state and its reply are committed together. If it throws, neither is.
+internal sealed class Account : EntityActor<Balance>
+{
+    public Account()
+        : base(new Balance(0))
+    {
+        Command<Deposit, long>(deposit =>
+        {
+            State = new Balance(State.Cents + deposit.Cents);
+            return State.Cents;
+        });
+    }
+}
