@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace ActorOrchestrator.Packages.Tests;
 
 /// <summary>
@@ -91,7 +93,11 @@ public sealed class TemplateTests(PackedFeed feed)
     // A process that has handled a call has its session, and so is ready.
     private static string[] Health(string address)
     {
-        Send(address, HttpMethod.Put, "/carts/ann/items/1", """{"product": "tea"}""");
+        const string Item = """{"product": "tea"}""";
+        Send(address, HttpMethod.Put, "/carts/ann/items/1", Item);
+        var longId = Assert.Throws<HttpRequestException>(
+            () => Send(address, HttpMethod.Put, $"/carts/{new string('a', 300)}/items/1", Item));
+        Assert.Equal(HttpStatusCode.BadRequest, longId.StatusCode);
         return [Send(address, HttpMethod.Get, "/livez"), Send(address, HttpMethod.Get, "/readyz")];
     }
 

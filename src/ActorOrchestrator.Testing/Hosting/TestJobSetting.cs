@@ -30,17 +30,25 @@ internal static class TestJobSetting
         Fail = static (code, reason, _) => throw new InvalidOperationException($"{code}  {reason}"),
     };
 
-    /// <summary>Publishes failures where TestKit's output and its <c>EventFilter</c> see them.</summary>
+    /// <summary>Publishes log lines where TestKit's output and its <c>EventFilter</c> see them.</summary>
     public sealed class AkkaLog(Func<ActorSystem?> system) : ILoggerFactory, ILoggerProvider, ILogger
     {
-        public ILogger CreateLogger(string categoryName) => this;
+        // Their routine lines would bury those of the application.
+        private static readonly string[] QuietCategories = ["ActorOrchestrator", "Akka", "Microsoft"];
+
+        private LogLevel Least { get; init; } = LogLevel.Warning;
+
+        public ILogger CreateLogger(string categoryName) =>
+            QuietCategories.Contains(categoryName.Split('.')[0], StringComparer.Ordinal)
+                ? this
+                : new AkkaLog(system) { Least = LogLevel.Information };
 
         public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
 
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= Least;
 
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception,
@@ -53,9 +61,12 @@ internal static class TestJobSetting
             }
 
             string text = formatter(state, exception);
-            system()?.EventStream.Publish(logLevel >= LogLevel.Error
-                ? new Error(exception, nameof(TestJob), typeof(TestJob), exception?.Message ?? text)
-                : new Warning(exception, nameof(TestJob), typeof(TestJob), text));
+            system()?.EventStream.Publish(logLevel switch
+            {
+                >= LogLevel.Error => new Error(exception, nameof(TestJob), typeof(TestJob), exception?.Message ?? text),
+                LogLevel.Warning => new Warning(exception, nameof(TestJob), typeof(TestJob), text),
+                _ => new Info(exception, nameof(TestJob), typeof(TestJob), text),
+            });
         }
 
         public void Dispose()

@@ -17,7 +17,9 @@ internal static class OptionRules
         if (!hasClient && options.Etcd is null)
         {
             yield return new OptionFault(
-                "AO-CFG-0008", "No etcd is chosen. Call o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd().");
+                "AO-CFG-0008",
+                "No etcd is chosen. Call o.UseConfiguredEtcd(), o.UseEtcd(\"http://127.0.0.1:2379\"), "
+                    + "or o.UseEmbeddedEtcd().");
         }
 
         if ((options.Reactors.Count == 0 && !options.HasJobs) || options.Reactors.Count > Limits.Reactors)

@@ -45,8 +45,9 @@ internal sealed class EntityCallClient(
             .Guarded(mayWrite: true, () => sender.Replies.CallAsync(call, kind.Options, timeout, onWaiting, cancel))
             .ConfigureAwait(false) ?? throw new JobException(
                 "AO-JOB-0322",
-                $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It will "
-                + "still be handled, and a call with the same id gets its reply. Run `ao entity show` for the cause.",
+                $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It stays "
+                + "in the inbox, and a call with the same id gets its reply. Check that a process runs this kind. The "
+                + "alerts, the dashboard and `ao entity show` name other causes.",
                 isOutcomeUnknown: true);
         reply = id is null ? reply : StoredReply.WithoutCommand(reply, command.Type, id);
         StoredReply.RequireSuccess(reply, entity);

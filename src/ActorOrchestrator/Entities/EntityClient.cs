@@ -100,8 +100,9 @@ internal class EntityClient<TState>(
         {
             [var only] => only,
             [] => throw new InvalidOperationException(
-                $"No orchestrator that has started has such entities. Call o.AddEntities<MyActor, {type}>"
-                + $"(\"{kind ?? "kind"}\") or AddEntityClient, and use them after the host has started."),
+                $"No orchestrator that has started has such entities. Check that {type} is their state and not their "
+                + $"actor. Call o.AddEntities<MyActor, {type}>(\"{kind ?? "kind"}\") or AddEntityClient, and use them "
+                + "after the host has started."),
             _ => throw new InvalidOperationException(
                 $"Several kinds of entities have {type}: {ListText.Of(fitting.Select(one => one.Kind))}. Name "
                 + $"one: [FromKeyedServices(\"{fitting[0].Kind}\")] IEntities<{type}> entities."),

@@ -90,7 +90,7 @@ public sealed class HostTests
         Assert.Equal(
             [
                 "Configuration of orchestrator \"bank\" is not usable (3 errors):",
-                "AO-CFG-0008  No etcd is chosen. Call o.UseEtcd(\"http://127.0.0.1:2379\"), "
+                "AO-CFG-0008  No etcd is chosen. Call o.UseConfiguredEtcd(), o.UseEtcd(\"http://127.0.0.1:2379\"), "
                     + "or o.UseEmbeddedEtcd().",
                 "AO-CFG-0001  There are 0 reactors. Allowed: 1 to 64. "
                     + "Call o.AddReactor<MyReactor>(KeyPrefix.Of(\"/orders/\")).",

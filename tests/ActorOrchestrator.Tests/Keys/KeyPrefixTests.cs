@@ -17,8 +17,8 @@ public sealed class KeyPrefixTests
     [Theory]
     [InlineData("", "KeyPrefix.EntireStore()")]
     [InlineData("prod/", "KeyPrefix.Of(\"/prod/\")")]
-    [InlineData("/a//b", "one slash")]
-    [InlineData("//", "one slash")]
+    [InlineData("/a//b", "extra slash")]
+    [InlineData("//", "extra slash")]
     [InlineData("/a\nb", "printable")]
     [InlineData("/a\u007fb", "printable")]
     public void What_is_no_prefix_is_refused_with_what_to_type(string path, string advice) =>

@@ -54,9 +54,9 @@ public sealed class KeySchemaTests
     {
         var schema = KeySchema.Under(KeyPrefix.Of("/p"));
 
-        Assert.Contains("type Single", Assert.Throws<ArgumentException>(
+        Assert.Contains("use Single", Assert.Throws<ArgumentException>(
             () => schema.Family<string, string>("a", Codec.Utf8)).Message);
-        Assert.Contains("type Table", Assert.Throws<ArgumentException>(
+        Assert.Contains("use Table", Assert.Throws<ArgumentException>(
             () => schema.Single("a/{id}", Codec.Utf8)).Message);
         Assert.Equal(EtcdKey.Of("/p/a/b"), schema.Single("a/b", Codec.Utf8).Key);
     }

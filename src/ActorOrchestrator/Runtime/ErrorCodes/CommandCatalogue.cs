@@ -50,7 +50,7 @@ internal static class CommandCatalogue
             "AO-CFG-0008",
             "No etcd is chosen.",
             "UseEtcd was not called, and the container has no IEtcdClient.",
-            "Call o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd()."),
+            "Call o.UseConfiguredEtcd(), o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd()."),
         new(
             "AO-CFG-0009",
             "A reactor cannot be created.",

@@ -10,8 +10,9 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
     [Fact]
     public async Task A_cart_keeps_its_items_until_it_was_unused_for_30_days()
     {
-        await using TestHosts host = await TestHosts.StartOneAsync(Sys, o => o.AddEntities<CartActor, Cart>("carts"));
-        IEntities<Cart> carts = host.Entities<Cart>();
+        await using TestHosts host =
+            await TestHosts.StartOneAsync(Sys, o => o.AddEntities<CartActor, CartState>("carts"));
+        IEntities<CartState> carts = host.Entities<CartState>();
         carts.RefOf("ann").Tell(new AddItem("tea"), TestActor);
         await ExpectMsgAsync(1);
 
@@ -26,8 +27,8 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
     public async Task The_nightly_report_counts_the_carts()
     {
         await using TestHosts host = await TestHosts.StartOneAsync(
-            Sys, o => o.AddEntities<CartActor, Cart>("carts").AddSchedule<CartReport>("report", "0 3 * * *"));
-        await host.Entities<Cart>().CallAsync("ann", new AddItem("tea"));
+            Sys, o => o.AddEntities<CartActor, CartState>("carts").AddSchedule<CartReport>("report", "0 3 * * *"));
+        await host.Entities<CartState>().CallAsync("ann", new AddItem("tea"));
 
         await EventFilter.Info(contains: "Open carts: 1")
             .ExpectOneAsync(() => host.AdvanceCalendarAsync(TimeSpan.FromDays(1)));
@@ -39,7 +40,7 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
         await using TestHosts hosts = TestHosts.Of(prepare => new WebApplicationFactory<Program>()
             .WithWebHostBuilder(web => web.ConfigureServices(prepare)).Services);
         await hosts.StartAsync("a", "b");
-        IEntities<Cart> carts = hosts.Entities<Cart>();
+        IEntities<CartState> carts = hosts.Entities<CartState>();
         await carts.CallAsync("ann", new AddItem("tea"), id: "1");
 
         await hosts.KillAsync(await hosts.WhereIsAsync("ann"));

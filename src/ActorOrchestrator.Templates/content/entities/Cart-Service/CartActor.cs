@@ -2,17 +2,17 @@ using ActorOrchestrator;
 
 namespace Cart_Service;
 
-public sealed record Cart(List<string> Products);
+public sealed record CartState(List<string> Products);
 
 public sealed record AddItem(string Product);
 
 public sealed record Expire;
 
 // When a handler returns, its state, reply and reminders are committed together. If it throws, none of them is.
-public sealed class CartActor : EntityActor<Cart>
+public sealed class CartActor : EntityActor<CartState>
 {
     public CartActor(ILogger<CartActor> log)
-        : base(new Cart([]))
+        : base(new CartState([]))
     {
         Command<AddItem, int>(item =>
         {

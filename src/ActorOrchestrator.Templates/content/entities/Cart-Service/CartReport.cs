@@ -3,7 +3,7 @@ using ActorOrchestrator;
 namespace Cart_Service;
 
 // One process runs it each night. A run that throws, or whose process dies, is repeated.
-public sealed class CartReport(IEntities<Cart> carts, ILogger<CartReport> log) : IScheduledTask
+public sealed class CartReport(IEntities<CartState> carts, ILogger<CartReport> log) : IScheduledTask
 {
     public async Task RunAsync(ScheduledRun run, CancellationToken cancel)
     {
