@@ -25,6 +25,16 @@ internal sealed class RoutedTables(SubtaskConfig config, ImmutableArray<TableNam
             ? null
             : _router.Route(table);
 
+    /// <summary>Whether a table of a schema that is not in <see cref="All"/> may be routed to a target.</summary>
+    public bool MayRouteUnlisted(string schema, TableName target)
+    {
+        TableName namesake = target with { Schema = schema };
+        return (TargetOf(namesake) == target && !all.Contains(namesake))
+            || config.Routes.Any(rule => rule.TargetTable.Is(target.Table)
+                && new NamePattern(rule.SchemaPattern, config.Matching).Matches(schema)
+                && new TableRoute(rule, config.Matching).Target(namesake) == target);
+    }
+
     /// <summary>The tables that an earlier form of the subtask has left out, or has sent elsewhere.</summary>
     public IEnumerable<TableName> AddedSince(SubtaskConfig earlier)
     {

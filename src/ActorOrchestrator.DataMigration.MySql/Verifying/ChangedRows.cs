@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.MySql.Checking;
 using ActorOrchestrator.DataMigration.MySql.Source;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -66,6 +67,8 @@ internal sealed class ChangedRows
     public string? WhyWhole(IGrouping<TableName, (ComparedSource Source, TableName Name)> table) => _unknown
         ?? (table.Any(shard => _ddls.Exists(ddl => ddl.Source == shard.Source && ddl.Statement.Touches(shard.Name)))
             ? "a DDL has changed it"
+            : _ddls.Exists(ddl => MayHaveRemovedShard(ddl.Source.Tables, ddl.Statement, table.Key))
+            ? "one of its shards may have been dropped or renamed"
             : _whole.GetValueOrDefault(table.Key));
 
     /// <summary>Whether a DDL may have changed a table. One of its parent can rewrite its foreign key.</summary>
@@ -78,4 +81,13 @@ internal sealed class ChangedRows
     public IEnumerable<(string[] Columns, IReadOnlySet<string> Values)> Of(TableName table) =>
         from lookup in _values.GetValueOrDefault(table) ?? []
         select (lookup.Key.Split('\0'), (IReadOnlySet<string>)lookup.Value);
+
+    /// <summary>Such a shard is no longer listed, and the target may still have its rows. Letter case is ignored, as
+    /// in <see cref="LoggedStatement.Touches"/>.</summary>
+    private static bool MayHaveRemovedShard(RoutedTables source, LoggedStatement ddl, TableName target) =>
+        ddl.ChangesTables && ddl.Tables.Any(named => named.Table is ""
+            ? source.MayRouteUnlisted(named.Schema, target)
+            : source.TargetOf(named) is { } routed
+                && routed.Schema.Equals(target.Schema, StringComparison.OrdinalIgnoreCase)
+                && routed.Table.Equals(target.Table, StringComparison.OrdinalIgnoreCase));
 }

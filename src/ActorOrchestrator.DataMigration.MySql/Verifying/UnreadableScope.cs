@@ -32,10 +32,6 @@ internal sealed record UnreadableScope(string Schema, string Advice)
                     && (rule.TargetTable is "" || rule.TargetTable.Is(target.Table)));
         }
 
-        TableName namesake = target with { Schema = Schema };
-        return (readable.TargetOf(namesake) == target && !readable.All.Contains(namesake))
-            || readable.Config.Routes.Any(rule => rule.TargetTable.Is(target.Table)
-                && new NamePattern(rule.SchemaPattern, readable.Config.Matching).Matches(Schema)
-                && new TableRoute(rule, readable.Config.Matching).Target(namesake) == target);
+        return readable.MayRouteUnlisted(Schema, target);
     }
 }

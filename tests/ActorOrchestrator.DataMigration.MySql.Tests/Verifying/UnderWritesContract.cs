@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
@@ -163,6 +164,34 @@ public sealed class UnderWritesContract(SourceServers servers)
 
         Assert.Equal([true, false], comparison.Servers.Tables.Select(table => changes.WhyWhole(table) is not null));
         Assert.Equal(("t Differs -0 +1 ~1", 2), (Comparison.Brief(result), result.Rows));
+    }
+
+    [Theory]
+    [InlineData("DROP TABLE @_2.t")]
+    [InlineData("DROP DATABASE @_2")]
+    [InlineData("RENAME TABLE @_2.t TO @_2.archive")]
+    [InlineData("ALTER TABLE @_2.t RENAME @_2.archive")]
+    public async Task A_merged_table_that_has_lost_a_shard_is_compared_whole(string statement)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        string name = subtask.Name;
+        await subtask.WriteAsync($"CREATE DATABASE {name}_2; CREATE TABLE {name}_2.t LIKE t");
+        SubtaskConfig merging = subtask.Config with
+        {
+            Filter = new BlockAllowList { DoDbs = [name, $"{name}_2"] },
+            Routes = [new RouteRule($"{name}_2", "t", name, "t")],
+        };
+        await using TaskServers compared = await TaskServers.OpenAsync([merging], default);
+        var log = new LogChanges(compared);
+        ImmutableSortedDictionary<string, string> before = await log.EndsAsync(default);
+        await subtask.WriteAsync(statement.Replace("@", name, StringComparison.Ordinal));
+        await compared.ListAsync(default);
+
+        ChangedRows changes = await log.ReadAsync(before, await log.EndsAsync(default), [], default);
+        await subtask.WriteAsync($"DROP DATABASE IF EXISTS {name}_2");
+
+        Assert.NotNull(changes.WhyWhole(compared.Tables.Single(table => table.Key == new TableName(name, "t"))));
+        Assert.Null(changes.WhyWhole(compared.Tables.Single(table => table.Key == new TableName(name, "k"))));
     }
 
     [Fact]
