@@ -1,5 +1,6 @@
 using System.IO.Pipes;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using System.Text;
 using ActorOrchestrator.Cli.Windows;
 using Microsoft.Win32.SafeHandles;
@@ -13,6 +14,11 @@ internal static class StandardOutput
 {
     private const int Handle = 1;
     private const int BrokenPipe = 32; // EPIPE, on Linux and macOS alike. .NET writes to a pipe as to a socket.
+
+    // F_GETFL and O_NONBLOCK.
+    private const int GetFlags = 3;
+    private const int LinuxNonBlocking = 0x800;
+    private const int BsdNonBlocking = 0x4;
 
     // The HRESULTs of ERROR_BROKEN_PIPE, ERROR_NO_DATA and ERROR_PIPE_NOT_CONNECTED.
     private const int WindowsBrokenPipe = unchecked((int)0x8007006D);
@@ -33,7 +39,7 @@ internal static class StandardOutput
         failure.InnerException is SocketException { NativeErrorCode: BrokenPipe }
         || failure.HResult is WindowsBrokenPipe or WindowsPipeClosing or WindowsPipeNotConnected;
 
-    private static AnonymousPipeClientStream? Pipe()
+    private static BlockingOutput? Pipe()
     {
         if (!Console.IsOutputRedirected)
         {
@@ -47,13 +53,25 @@ internal static class StandardOutput
             return null; // A Windows service has no standard output.
         }
 
+        if (!OperatingSystem.IsWindows() && IsNonBlocking())
+        {
+            return null; // Another program has left it so. Only the console's stream can wait for such a pipe.
+        }
+
         try
         {
-            return new AnonymousPipeClientStream(PipeDirection.Out, pipe);
+            return new BlockingOutput(new AnonymousPipeClientStream(PipeDirection.Out, pipe));
         }
         catch (IOException)
         {
             return null; // A file or a device.
         }
     }
+
+    private static bool IsNonBlocking() =>
+        (FileControl(Handle, GetFlags) & (OperatingSystem.IsLinux() ? LinuxNonBlocking : BsdNonBlocking)) is not 0;
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int FileControl(int descriptor, int command);
 }

@@ -50,6 +50,22 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
         Assert.Matches("^[0-9]+\tput\t/pipe/[0-9]+\tx$", pipe.Output);
     }
 
+    [Theory]
+    [InlineData("@ --version", true)]
+    [InlineData("dd if=/dev/null oflag=nonblock 2>/dev/null", false)]
+    public async Task It_shares_a_pipe_with_the_program_before_it(string first, bool blocks)
+    {
+        // Linux shows a descriptor's flags in octal, and 4000 is O_NONBLOCK.
+        string commands = $"{first}; @ kv put /shared/a 1; grep flags /proc/self/fdinfo/1"
+            .Replace("@", $"'{Ao}'", StringComparison.Ordinal);
+        await using var pipe = ToolProcess.Start("/bin/sh", ["-c", $"({commands}) 2>&1 | cat"], Environment);
+
+        await pipe.EndAsync("the end of the pipe");
+
+        Assert.DoesNotContain("AO-CLI", pipe.Output, StringComparison.Ordinal);
+        Assert.EndsWith(blocks ? "\t01" : "\t04001", pipe.Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Ctrl_C_ends_a_campaign_with_130_and_the_leadership_with_it()
     {
