@@ -53,8 +53,8 @@ internal sealed class OrchestratorDirectory(IServiceCollection services)
         if (_names.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
             throw new ArgumentException(
-                $"AO-CFG-0005  There is an orchestrator \"{name}\" already. Call AddActorOrchestrator once for each, "
-                + "with another name.",
+                $"AO-CFG-0005  There is an orchestrator \"{name}\" already. Each call that adds one, such as "
+                + "AddActorOrchestrator or AddChangeCapture, needs a name of its own.",
                 nameof(name));
         }
 

@@ -121,6 +121,28 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
         await next.UntilAsync(feed => !HasNote(feed, "AO-CAP-8121"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_member_follows_its_renamed_column_into_a_renamed_table(bool hasSeenColumn)
+    {
+        const string Column = "ALTER TABLE a RENAME COLUMN note TO comment; INSERT a VALUES (2, 'b', 0)";
+        await using (App old = await StartedAsync<Noted>())
+        {
+            if (hasSeenColumn)
+            {
+                await SqlAsync(Column);
+                await CallsUntilAsync(old, "Insert 2 b");
+            }
+        }
+
+        await SqlAsync($"{(hasSeenColumn ? "DO 0" : Column)}; RENAME TABLE a TO b; INSERT b VALUES (3, 'c', 0)");
+        await using App next = await StartAsync(feed => feed.RemoveTable("a").Handle<Noted, Handler<Noted>>("b"));
+
+        await next.CalledAsync("Insert 3 c");
+        await next.CalledAsync("Snapshot 1 fragile");
+    }
+
     [Fact]
     public async Task A_version_that_is_ahead_of_the_rename_of_a_table_waits_for_it_and_loses_no_delete()
     {

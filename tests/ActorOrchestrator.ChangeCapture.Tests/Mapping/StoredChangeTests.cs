@@ -98,7 +98,9 @@ public sealed class StoredChangeTests
         FormatException refusal = Assert.Throws<FormatException>(() => new ChangeCodec<Commented>().Read(stored));
 
         Assert.Matches("Commented.Comment.*new name of Note", refusal.Message);
-        Assert.Throws<KeyNotFoundException>(() => new ChangeCodec<Longer>().Read(stored));
+        Assert.Matches(
+            "older version.* Longer.*DefaultValue.*ao inbox retry",
+            Assert.Throws<FormatException>(() => new ChangeCodec<Longer>().Read(stored)).Message);
     }
 
     private static Change Insert<T>(T row)

@@ -15,18 +15,25 @@ internal sealed class ColumnReview
     private readonly ILookup<QualifiedName, string> _converted;
 
     /// <param name="rule">Of the routes.</param>
-    /// <param name="known">Null for a rule that is new, whose tables get their first snapshot anyway.</param>
+    /// <param name="formerTables">The names that its table has had in the backlog.</param>
+    /// <param name="history">It lacks a rule that is new, whose tables get their first snapshot anyway.</param>
     /// <param name="statements">Those that it does not include yet.</param>
     /// <param name="present">The tables of the feed, after those statements.</param>
     /// <param name="routes">Each with the names that the other versions of it read.</param>
     public ColumnReview(
-        TableRule rule, RoutedTables? known, ColumnEdits[] statements, IEnumerable<ChangeTable> present,
-        IEnumerable<(Route Route, string[][] Others)> routes)
+        TableRule rule, QualifiedName[] formerTables, ColumnHistory history, ColumnEdits[] statements,
+        IEnumerable<ChangeTable> present, IEnumerable<(Route Route, string[][] Others)> routes)
     {
-        _former = new FormerNames(known?.Former ?? []);
+        RoutedTables? known =
+            history.Tables.FirstOrDefault(one => one.Rule.Equals($"{rule}", StringComparison.OrdinalIgnoreCase));
+
+        // A table that is renamed keeps the former names of its columns.
+        RoutedTables? renamed =
+            history.Tables.FirstOrDefault(one => Array.Exists(formerTables, TableRule.Parse(one.Rule).Matches));
+        _former = new FormerNames((known ?? renamed)?.Former ?? []);
         _reused = (
             from edits in statements
-            from table in edits.Tables.Where(rule.Matches).TakeLast(1)
+            from table in edits.Tables.Where(name => rule.Matches(name) || formerTables.Contains(name)).TakeLast(1)
             from name in _former.Follow(edits, rule.IsOneTable)
             select (table, name)).ToLookup(one => one.table, one => one.name);
         _converted = (

@@ -41,6 +41,11 @@ internal sealed class RenamedTables
     public IEnumerable<QualifiedName> NamesOf(QualifiedName table) =>
         _trails.Find(trail => trail.Names[^1] == table)?.Names ?? [table];
 
+    /// <summary>The names that the table of a rule has had before, oldest first. None for a rule with wildcards.
+    /// </summary>
+    public QualifiedName[] FormerNamesOf(TableRule rule) =>
+        [.. _trails.Find(trail => rule.IsOneTable && rule.Matches(trail.Names[^1]))?.Names[..^1] ?? []];
+
     public Piece Apply(Piece piece)
     {
         if (_trails is [])

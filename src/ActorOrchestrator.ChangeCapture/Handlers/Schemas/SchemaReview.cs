@@ -56,8 +56,7 @@ internal sealed class SchemaReview
         [
             .. routes.GroupBy(route => $"{route.Tables}", StringComparer.OrdinalIgnoreCase).Select(same =>
                 new ColumnReview(
-                    same.First().Tables,
-                    history.Tables.FirstOrDefault(one => one.Rule.Equals(same.Key, StringComparison.OrdinalIgnoreCase)),
+                    same.First().Tables, _renamed.FormerNamesOf(same.First().Tables), history,
                     news, tables, same.Select(route => (route, OthersOf(route))))),
         ];
         _history = new ColumnHistory
@@ -83,8 +82,8 @@ internal sealed class SchemaReview
                 string more = gaps.Length > Limits.Notes ? $" There are {gaps.Length - Limits.Notes} more." : "";
                 yield return new Finding(
                     GapCode,
-                    $"{string.Join(' ', gaps.Take(Limits.Notes))}{more} Name a member's column with [Column], or "
-                    + "use a record without that member.");
+                    $"{string.Join(' ', gaps.Take(Limits.Notes))}{more} Run the migration that adds a member's "
+                    + "column, name the column with [Column], or use a record without that member.");
             }
 
             foreach (string doubt in _rules.SelectMany(rule => rule.Doubts).Distinct(StringComparer.Ordinal)

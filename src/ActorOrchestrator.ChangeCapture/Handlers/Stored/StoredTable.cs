@@ -62,7 +62,7 @@ internal sealed record StoredTable(int V, string Schema, string Table, StoredCol
             UuidColumns = IndexesOf(column => column.IsUuid),
             LaterRequired = IndexesOf(column => column.BecomesRequired),
         };
-        RequireNoRename(type, table);
+        RequireNoLaterMember(type, table);
         return table;
     }
 
@@ -71,24 +71,27 @@ internal sealed record StoredTable(int V, string Schema, string Table, StoredCol
     private ImmutableArray<int> IndexesOf(Func<StoredColumn, bool> holds) =>
         [.. Enumerable.Range(0, Columns.Length).Where(at => holds(Columns[at]))];
 
-    /// <summary>A change that was stored before a migration cannot know the new name of its column.</summary>
-    private void RequireNoRename(Type type, ChangeTable table)
+    /// <summary>A change that was stored before a deploy lacks the columns that only the new version reads, and cannot
+    /// know the new name of a column.</summary>
+    private void RequireNoLaterMember(Type type, ChangeTable table)
     {
         if (MappingPlan.Inspect(type, table, out _) is not { } plan)
         {
             return;
         }
 
-        MemberBinding? unknown = plan.Bindings.FirstOrDefault(binding =>
-            binding is { IsFilled: false, Member.HasDefaultAttribute: false }
-            && !(Absent ?? []).Contains(Names.Normalize(binding.Name), StringComparer.Ordinal));
         string[] unread = [.. Columns.Where((_, at) => !plan.UsedColumns.Contains(at)).Select(column => column.Name)];
-        if (unknown is not null && unread is not [])
+        MemberBinding? later = plan.Bindings.FirstOrDefault(binding =>
+            binding is { IsFilled: false, Member.HasDefaultAttribute: false }
+            && (unread is not [] || !binding.Member.IsOptional)
+            && !(Absent ?? []).Contains(Names.Normalize(binding.Name), StringComparer.Ordinal));
+        if (later is not null)
         {
+            string rename = unread is [] ? "" : $", which may be the new name of {string.Join(" or ", unread)}";
             throw new FormatException(
-                $"The stored change has no column {unknown.Name} for {unknown}, which may be the new name of "
-                + $"{string.Join(" or ", unread)}. Give the member a [DefaultValue] until the inbox is empty, and then "
-                + $"send a snapshot of {table}.");
+                $"An older version has stored the change without a column for {later}{rename}. Deploy a version in "
+                + "which the member has a [DefaultValue], run `ao inbox retry KIND --all-jobs --now`, and then send a "
+                + $"snapshot of {table}.");
         }
     }
 }
