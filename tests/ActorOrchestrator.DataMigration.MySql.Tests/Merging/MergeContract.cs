@@ -52,6 +52,24 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
+    public Task The_advised_copy_repairs_a_release_that_was_rolled_back_on_one_shard_of_a_source() =>
+        MergeCluster.RunAsync(servers, ["a", "a"], async cluster =>
+        {
+            await cluster.RunAsync(0, Table.Replace('#', '0'));
+            await cluster.RunAsync(1, Table.Replace('#', '1'));
+            await cluster.StartAsync("shard-mode: pessimistic");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(0, "ALTER TABLE t ADD n INT; INSERT t VALUES (10, 1, 2); ALTER TABLE t DROP n");
+            await cluster.RunAsync(1, "ALTER TABLE t ADD m INT; INSERT t VALUES (11, 3, 4)");
+            await cluster.RunAsync(0, "ALTER TABLE t ADD m INT");
+
+            await RealTime.UntilAsync(cluster.TryRepairAsync);
+
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
     public Task The_rows_of_a_truncated_shard_stay_with_a_warning_until_the_table_is_copied() =>
         RunAsync("shard-mode: pessimistic", Table, async cluster =>
         {

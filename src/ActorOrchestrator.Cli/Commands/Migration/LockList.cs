@@ -30,6 +30,17 @@ internal sealed class LockList : LookVerb
                where sources is [] || sources.Intersect(one.Sources, StringComparer.Ordinal).Any()
                select one,
         ];
+
+        // A source takes a lock only when all its own shards have reached the DDL.
+        string[] withoutLock =
+        [
+            .. from subtask in picture.Tasks.SelectMany(one => one.Subtasks)
+               where subtask is { WaitsFor: "", Parked.IsEmpty: false }
+               where task is null || subtask.Config.Task.Equals(task, StringComparison.Ordinal)
+               where sources is [] || sources.Contains(subtask.Config.Source, StringComparer.Ordinal)
+               from parked in subtask.Parked
+               select Escapes.Controls($"{subtask.Config.Task} of {subtask.Config.Source}: {parked}."),
+        ];
         string[] toType = [.. locks.Select(one => one.Suggestion).Where(text => text.Length > 0)];
         return new Report(
             [
@@ -48,9 +59,10 @@ internal sealed class LockList : LookVerb
                     one.Ddls)),
             ])
         {
-            Note = locks is [] ? "No DDLs are waiting."
+            Note = locks is [] && withoutLock is [] ? "No DDLs are waiting."
+                : locks is [] ? $"No lock exists yet, but tables are waiting:\n{string.Join('\n', withoutLock)}"
                 : toType is [] ? null
-                : $"Most locks resolve automatically. To force a lock, run:\n{string.Join('\n', toType)}",
+                : $"Most locks resolve automatically. If one does not, run:\n{string.Join('\n', toType)}",
         };
     }
 }

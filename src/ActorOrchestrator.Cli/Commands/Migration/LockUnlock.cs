@@ -51,13 +51,22 @@ internal sealed class LockUnlock : ChangeVerb
             Table = arguments.GetValue(_table) ?? "",
             Execute = IsExecuting(arguments.GetValue(_action), one.Mode),
         };
-        string ddls = string.Join("; ", one.Ddls);
+
+        // An optimistic lock has a view for each table that waits.
+        LockView chosen = picture.Locks.FirstOrDefault(view => view.Id == one.Id && IsNamedBy(command, view)) ?? one;
+        string ddls = string.Join("; ", chosen.Ddls);
         string effect = one.Mode is ShardMode.Optimistic
             ? $"lets {WhoOf(command)} {(command.Execute ? "execute" : "skip")} {ddls}"
             : $"lets {(command.Owner is "" ? one.Owner : command.Owner)} execute {ddls}, and the others skip it"
                 + (command.Force ? "; it is removed even if that fails" : "");
         return [new(command, $"lock {one.Id}", effect) { Asks = true }];
     }
+
+    private static bool IsNamedBy(MigrationCommand.Unlock command, LockView view) =>
+        (command.Source is "" || command.Source.Equals(view.Source, StringComparison.Ordinal))
+        && (command.Table is "" || Unquoted(command.Table).Equals(Unquoted(view.Table), StringComparison.Ordinal));
+
+    private static string Unquoted(string table) => table.Replace("`", "", StringComparison.Ordinal);
 
     private static string WhoOf(MigrationCommand.Unlock command) =>
         $"{command.Source} {command.Table}".Trim() is { Length: > 0 } table ? table : "the waiting table";

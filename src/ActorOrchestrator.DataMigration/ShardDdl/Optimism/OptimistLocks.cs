@@ -67,7 +67,9 @@ internal static class OptimistLocks
             Advice = told.Stage switch
             {
                 ConflictStage.SkipAndWaitForRedirect =>
-                    "Wait: it resolves when the other tables have made the same change.",
+                    "Wait: it resolves when the other tables have made the same change. If they have made another "
+                    + "one, make them agree, and copy the merged table again: ao task copy "
+                    + $"{common.Id.Task} {ShellWord.Of(common.Id.Target)}.",
                 _ => "Make the tables agree. If it still waits then, copy the merged table again: ao task copy "
                     + $"{common.Id.Task} {ShellWord.Of(common.Id.Target)}. An unlock can leave wrong values.",
             },

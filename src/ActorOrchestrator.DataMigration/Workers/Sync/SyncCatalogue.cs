@@ -89,7 +89,8 @@ internal static class SyncCatalogue
             "AO-DDL-5008",
             "Shards of one target table have reached different DDLs.",
             "In pessimistic mode all shards have to make the same changes in the same order.",
-            "Replace or skip the statement that differs: ao dm statement replace|skip <task> -s <source>."),
+            "When the shards have the same definition again, copy the merged table with ao task copy. Or replace or "
+            + "skip the statement that has stopped the task: ao dm statement replace|skip <task> -s <source>."),
         new(
             "AO-DDL-5009",
             "A shard was created while other shards of its target table were waiting for a DDL.",

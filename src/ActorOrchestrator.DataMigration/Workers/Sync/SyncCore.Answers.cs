@@ -119,11 +119,20 @@ internal sealed partial class SyncCore
         if (Group(state, table.Target).FirstOrDefault(t => t.Value.Park is { Ddls.IsEmpty: false }) is
             { Value.Park: { } first } other && !first.Ddls.SequenceEqual(ddls))
         {
-            throw LoggedDdl.Refused(
-                "AO-DDL-5008",
-                $"{name} has reached \"{string.Join("; ", ddls)}\", but {other.Key}, which also goes to "
-                + $"{table.Target}, has reached \"{string.Join("; ", first.Ddls)}\".",
-                $"{ddl.End}");
+            string conflict = $"{name} has reached \"{string.Join("; ", ddls)}\", but {other.Key}, which also goes "
+                + $"to {table.Target}, has reached \"{string.Join("; ", first.Ddls)}\".";
+
+            // Only the later statement can be skipped, and the earlier one may be the one that was rolled back.
+            throw config.HasMembership
+                ? new RunnerException(
+                    "AO-DDL-5008",
+                    $"{conflict} Position {ddl.End}. When the shards have the same definition again, run "
+                    + $"{MergeRules.CopyCommand(config, table.Target)}. Or, if the statement of {name} is the wrong "
+                    + "one: ao dm statement replace|skip <task> -s <source>.")
+                {
+                    Statement = $"{ddl.End}",
+                }
+                : LoggedDdl.Refused("AO-DDL-5008", conflict, $"{ddl.End}");
         }
 
         return new SyncStep(Settle(Parks.HoldWith(parked, name, origin, ddl.Begin)));

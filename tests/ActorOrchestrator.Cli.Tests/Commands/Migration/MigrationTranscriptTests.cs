@@ -45,6 +45,25 @@ public sealed class MigrationTranscriptTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_list_of_locks_names_a_table_that_waits_for_the_other_shards_of_its_source()
+    {
+        Fill(Stage.Running);
+        _leader.Put(
+            _leader.Keys.Tasks, ("stock", new(new TaskConfig("stock", ShardMode: ShardMode.Pessimistic))
+            {
+                Sources = ["east"],
+            }));
+        _leader.Put(_leader.Keys.Subtasks, (new SubtaskId("east", "stock"), new SubtaskConfig("stock", "east")));
+        _leader.Put(
+            _leader.Keys.Reports,
+            (new("n1", new("east", "stock")), new("n1", 12, Stage.Running, "sync") { Parked = ["`a`.`t` waits"] }));
+
+        string note = _ao.Run("lock", "list", "stock").Error;
+
+        Assert.Contains("stock of east: `a`.`t` waits.", note, StringComparison.Ordinal);
+    }
+
     private string Handle(ImmutableArray<string> words)
     {
         _ao.Person = words is ["y" or "n", "|", ..] ? words[0] : null;
