@@ -19,6 +19,13 @@ internal sealed class LockShow : LookVerb
     protected override Report Look(MigrationPicture picture, ParseResult arguments)
     {
         LockView one = picture.Lock(arguments.GetRequiredValue(_lock));
+
+        // An optimistic lock has a view for each table that waits.
+        ImmutableArray<string> others =
+        [
+            .. picture.Locks.Where(view => view.Id == one.Id).Skip(1)
+                .Select(view => $"{view.Owner}: {string.Join("; ", view.Ddls)}"),
+        ];
         return Report.One(
         [
             ("lock", one.Id.ToString()),
@@ -33,6 +40,7 @@ internal sealed class LockShow : LookVerb
             ("reason", Values.Some(one.Reason)),
             ("next", Values.Some(one.Advice is "" ? one.Suggestion : one.Advice)),
             .. one.Advice is "" ? (ImmutableArray<(Column, object?)>)[] : [("force", one.Suggestion)],
+            .. others.IsEmpty ? (ImmutableArray<(Column, object?)>)[] : [("alsoWaiting", others)],
         ]).With("details", one.Details);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class TaskShow : MigrationVerb
     private readonly Option<bool> _tables = Flag("--tables", "Connects to its servers, and lists its tables.");
 
     public TaskShow()
-        : base("show", "Shows a task with its alerts and recent errors.", "ao dm task show orders")
+        : base("show", "Shows a task with its alerts, warnings and recent errors.", "ao dm task show orders")
     {
         Add(_task);
         Add(_file);
@@ -37,6 +37,12 @@ internal sealed class TaskShow : MigrationVerb
             : [];
         ImmutableArray<string> alerts =
             [.. TaskAlerts.Of(task, picture.Now).Select(alert => $"{alert.Text} {alert.Code}".Trim())];
+        ImmutableArray<string> warnings =
+        [
+            .. from subtask in task.Subtasks
+               from warning in subtask.Warnings
+               select $"{subtask.Config.Source}: {warning}",
+        ];
         var report = Report.One(
             ("task", task.Name), ("health", Values.Word(task.Health)), ("mode", Values.Word(info.Mode)),
             ("shardMode", Values.Word(info.ShardMode)), ("sources", task.Record.Sources), ("target", info.Target),
@@ -45,6 +51,7 @@ internal sealed class TaskShow : MigrationVerb
 
         JsonNode document = JsonText.Document(report);
         document["alerts"] = Values.Json(alerts);
+        document["warnings"] = Values.Json(warnings);
         document["errors"] = new JsonArray(
             [.. detail.Errors.Select(one => new JsonObject { ["at"] = Values.Json(one.At), ["text"] = one.Cause })]);
         document["verify"] = VerifyOutput.Json(task.Verified);
@@ -53,6 +60,7 @@ internal sealed class TaskShow : MigrationVerb
         IEnumerable<string> lines =
         [
             .. Section("Alerts", alerts),
+            .. Section("Warnings", warnings.Select(Escapes.Controls)),
             .. Section(
                 "Errors", detail.Errors.TakeLast(ErrorsShown).Select(one => $"{Values.Plain(one.At)}  {one.Cause}")),
             .. Section("Verify", task.Verified is { } last ? [VerifyOutput.Dated(last, picture.Now)] : []),

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Grammar;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
@@ -13,6 +14,8 @@ namespace ActorOrchestrator.Cli.Tests.Commands.Migration;
 /// </summary>
 public sealed class MigrationTranscriptTests
 {
+    private const string ConflictLock = "stock-`shop`.`t`";
+
     private readonly AoOnModel _ao = new();
     private readonly PlayedLeader _leader;
 
@@ -62,6 +65,67 @@ public sealed class MigrationTranscriptTests
         string note = _ao.Run("lock", "list", "stock").Error;
 
         Assert.Contains("stock of east: `a`.`t` waits.", note, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_task_is_shown_with_the_warnings_of_its_sources()
+    {
+        Fill(Stage.Running);
+        _leader.Put(
+            _leader.Keys.Reports,
+            (new("n1", new("east", "orders")), new("n1", 12, Stage.Running, "sync") { Warnings = ["Rows are kept."] }));
+
+        string text = _ao.Run("task", "show", "orders").Out;
+        JsonNode json = JsonNode.Parse(_ao.Run("task", "show", "orders", "-o", "json").Out)!;
+
+        Assert.Contains("Warnings:\neast: Rows are kept.", text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.Equal("east: Rows are kept.", (string?)json["warnings"]?[0]);
+    }
+
+    [Fact]
+    public void An_optimistic_lock_is_shown_with_every_table_that_waits()
+    {
+        FillConflict();
+
+        string text = _ao.Run("lock", "show", ConflictLock).Out;
+
+        Assert.Contains("RENAME COLUMN a TO of_east", text, StringComparison.Ordinal);
+        Assert.Contains("RENAME COLUMN a TO of_west", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("east")]
+    [InlineData("west")]
+    public void The_preview_of_an_unlock_has_the_statement_of_the_chosen_table(string source)
+    {
+        FillConflict();
+
+        string text = _ao.Run("lock", "unlock", ConflictLock, "-s", source, "--action", "skip", "--dry-run").ToString();
+
+        Assert.Contains($"RENAME COLUMN a TO of_{source}", text, StringComparison.Ordinal);
+    }
+
+    /// <summary>Two shards that have renamed one column differently.</summary>
+    private void FillConflict()
+    {
+        const string Before = "CREATE TABLE t (a int)";
+        DmKeys keys = _leader.Keys;
+        var target = new TableName("shop", "t");
+        Fill(Stage.Running);
+        _leader.Put(
+            keys.Tasks,
+            ("stock", new(new TaskConfig("stock", ShardMode: ShardMode.Optimistic)) { Sources = ["east", "west"] }));
+        foreach (string source in (string[])["east", "west"])
+        {
+            var shard = new ShardTableId("stock", source, "shop", "t");
+            var info = new OptimistInfo(target, "000001.jsonl:4711", Before)
+            {
+                Ddls = [$"ALTER TABLE t RENAME COLUMN a TO of_{source}"],
+                After = [$"CREATE TABLE t (of_{source} int)"],
+            };
+            _leader.Put(keys.OptimistInfos, (shard, info));
+            _leader.Put(keys.OptimistOperations, (shard, new(target, ConflictStage.Detected, "The shards differ.")));
+        }
     }
 
     private string Handle(ImmutableArray<string> words)
