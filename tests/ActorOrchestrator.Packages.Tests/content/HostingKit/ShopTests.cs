@@ -14,17 +14,17 @@ public sealed class ShopTests : Akka.Hosting.TestKit.TestKit
     protected override void ConfigureAkka(AkkaConfigurationBuilder builder, IServiceProvider provider) =>
         builder.WithOrchestrator("shop", o => o
             .UseEmbeddedEtcd()
-            .AddJobs<TenantActor, Tenant, long>("tenants")
-            .AddMessage<Order>().AddMessage<long>());
+            .AddJobs<TenantActor, TenantInfo, long>("tenants")
+            .AddMessage<PlaceOrder>().AddMessage<long>());
 
     [Fact]
     public async Task A_new_tenant_takes_orders()
     {
         CancellationToken cancel = TestContext.Current.CancellationToken;
-        IJobs<Tenant> tenants = Host.Services.GetRequiredService<IJobs<Tenant>>();
+        IJobs<TenantInfo> tenants = Host.Services.GetRequiredService<IJobs<TenantInfo>>();
 
-        await tenants.PutAsync("ann", new Tenant("Ann"), cancel);
+        await tenants.PutAsync("ann", new TenantInfo("Ann"), cancel);
 
-        Assert.Equal(1, await tenants.AskAsync<long>("ann", new Order(), cancel));
+        Assert.Equal(1, await tenants.AskAsync<long>("ann", new PlaceOrder(), cancel));
     }
 }

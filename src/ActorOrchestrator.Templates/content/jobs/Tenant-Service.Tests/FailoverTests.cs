@@ -23,7 +23,7 @@ public sealed class FailoverTests
 
         Assert.Equal("2", await OrderAsync(http));
         Assert.StartsWith("b runs", await http.GetStringAsync("/singleton"));
-        IJobs<Tenant> tenants = hosts["b"].Services.GetRequiredService<IJobs<Tenant>>();
+        IJobs<TenantInfo> tenants = hosts["b"].Services.GetRequiredService<IJobs<TenantInfo>>();
         await hosts.UntilAsync(async () => (await tenants.ListAsync()).Count(job => job.Member == "b") == 200);
     }
 

@@ -9,10 +9,10 @@ public sealed class TenantActorTests() : TestKit("akka.test.single-expect-defaul
     [Fact]
     public async Task An_order_gets_the_next_number_which_is_saved_first()
     {
-        var job = new TestJob<Tenant, long>(new Tenant("Ann"), checkpoint: 41);
+        var job = new TestJob<TenantInfo, long>(new TenantInfo("Ann"), checkpoint: 41);
         IActorRef actor = job.Start<TenantActor>(Sys);
 
-        actor.Tell(new Order(), TestActor);
+        actor.Tell(new PlaceOrder(), TestActor);
 
         await ExpectMsgAsync(42L);
         Assert.Equal([42], job.Saves);

@@ -10,16 +10,16 @@ WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 // The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
 builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
 builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
-    .AddJobs<TenantActor, Tenant, long>("tenants")
+    .AddJobs<TenantActor, TenantInfo, long>("tenants")
     .AddSingleton<SetupActor>("setup")
-    .AddMessage<Order>().AddMessage<long>().AddMessage<string>());
+    .AddMessage<PlaceOrder>().AddMessage<long>().AddMessage<string>());
 builder.Services.AddActorOrchestratorWeb();
 
 // Every process answers, wherever the actor runs.
 WebApplication app = builder.Build();
-app.MapGet("/tenants", (IJobs<Tenant> jobs) => jobs.ListAsync());
-app.MapPut("/tenants/{id}", (string id, Tenant tenant, IJobs<Tenant> jobs) => jobs.PutAsync(id, tenant));
-app.MapPost("/tenants/{id}/orders", (string id, IJobs<Tenant> jobs) => jobs.AskAsync<long>(id, new Order()));
+app.MapGet("/tenants", (IJobs<TenantInfo> jobs) => jobs.ListAsync());
+app.MapPut("/tenants/{id}", (string id, TenantInfo tenant, IJobs<TenantInfo> jobs) => jobs.PutAsync(id, tenant));
+app.MapPost("/tenants/{id}/orders", (string id, IJobs<TenantInfo> jobs) => jobs.AskAsync<long>(id, new PlaceOrder()));
 app.MapGet("/singleton", (IRequiredActor<SetupActor> setup) => setup.ActorRef.Ask<string>("who"));
 app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
 app.Run();

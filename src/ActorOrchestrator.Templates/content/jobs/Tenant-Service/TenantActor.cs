@@ -3,17 +3,17 @@ using Akka.Actor;
 
 namespace Tenant_Service;
 
-public sealed record Tenant(string Name);
+public sealed record TenantInfo(string Name);
 
-public sealed record Order;
+public sealed record PlaceOrder;
 
 /// <summary>Numbers the orders of one tenant. It runs on one process at a time, from its last save on.</summary>
 public sealed class TenantActor : ReceiveActor
 {
-    public TenantActor(IJob<Tenant, long> job)
+    public TenantActor(IJob<TenantInfo, long> job)
     {
         long orders = job.Checkpoint;
-        ReceiveAsync<Order>(async _ =>
+        ReceiveAsync<PlaceOrder>(async _ =>
         {
             await job.SaveAsync(++orders); // Refused if another process has the tenant by now.
             Sender.Tell(orders);
