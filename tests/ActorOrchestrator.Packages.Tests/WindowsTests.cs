@@ -3,7 +3,7 @@ using System.Net.NetworkInformation;
 namespace ActorOrchestrator.Packages.Tests;
 
 /// <summary>
-/// Goal: the README's program and <c>ao</c> work on Windows.
+/// Goal: the program of the jobs tutorial and <c>ao</c> work on Windows.
 /// Method: they are published for win-x64 and run under Wine. docs/reference/platforms.md lists the limits of that.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
@@ -19,11 +19,12 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     private string Ao => Path.Combine(feed.PublishAo(Runtime), "ao.exe");
 
     [Fact]
-    public async Task The_program_of_the_README_runs_its_jobs_and_resumes_them_from_their_checkpoints()
+    public async Task The_program_of_the_tutorial_runs_its_jobs_and_resumes_them_from_their_checkpoints()
     {
-        string folder = await wine.CreateFolderAsync("readme");
-        Example readme = Example.All.Single(example => example.Name is "Readme");
-        readme.WriteTo(Path.Combine(feed.Users, "windows"), etcd: "unused");
+        string folder = await wine.CreateFolderAsync("jobs");
+        string code = await File.ReadAllTextAsync(Checkout.PathOf("samples/FirstJobs/Program.cs"));
+        var tutorial = new Example("FirstJobs", code, Published.PackagesToAdd("docs/start/first-jobs.md"));
+        tutorial.WriteTo(Path.Combine(feed.Users, "windows"), etcd: "unused");
         feed.Open("windows").Run("dotnet", "publish", "--nologo", "-r", Runtime, "--self-contained", "-o", folder);
 
         (string[] firstStarts, string[] firstStops) = await RunJobsAsync(folder);
@@ -118,7 +119,7 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     // A job handles the request to stop after its current page, so it has saved a checkpoint by then.
     private async Task<(string[] Starts, string[] Stops)> RunJobsAsync(string folder)
     {
-        await using ToolProcess program = wine.Start(folder, Path.Combine(folder, "Readme.exe"));
+        await using ToolProcess program = wine.Start(folder, Path.Combine(folder, "FirstJobs.exe"));
         string[] starts = await RowsAsync(program, "starts");
         program.Signal(Signals.Interrupt);
         await SucceedsAsync(program);

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Benchmarks.Soak;
 
-/// <summary>The README's program saves as fast as it can, and is killed after each part of the run.</summary>
+/// <summary>The soak program saves as fast as it can, and is killed after each part of the run.</summary>
 internal static class SavesRow
 {
     private static readonly TimeSpan MaxStandstill = TimeSpan.FromMinutes(2);

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Benchmarks.Soak;
 
-/// <summary>The README's program without its delay. Its command line is its configuration.</summary>
+/// <summary>The jobs tutorial's program without its delay. Its command line is its configuration.</summary>
 /// <remarks>It declares <c>jobs</c> importers, and prints a <see cref="SoakReport"/> four times a second. With
 /// <c>churn</c>, it also creates jobs under new ids, asks them, and removes them.</remarks>
 internal static class SoakProgram
