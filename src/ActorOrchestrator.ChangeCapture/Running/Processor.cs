@@ -202,6 +202,10 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             Note(board, warning);
         }
 
+        // After a crash, the next run must know which columns the changes of this one have lacked. Sending them again
+        // does not repair an actor, because its inbox drops repetitions.
+        await RequireStoredAsync(board, "The review of the row types", stop).ConfigureAwait(false);
+
         // Inboxes must not take the rows of a new snapshot for repetitions of the last one.
         long snapshots = board.Status.Columns!.Snapshots;
         context.Identity = context.Identity with { Request = context.Identity.Request + (snapshots << 32) };
@@ -228,10 +232,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         }
 
         board.Change(status => status with { AwaitsComparison = false });
-        if (!await StoreAsync(board, stop).ConfigureAwait(false))
-        {
-            throw new FeedException("AO-CAP-8306", "The result of the comparison could not be stored.", isFinal: false);
-        }
+        await RequireStoredAsync(board, "The result of the comparison", stop).ConfigureAwait(false);
     }
 
     /// <summary>A new position is stored before anything is sent, or a crash would skip changes.</summary>
@@ -266,10 +267,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             board.Passed(await source.BeginAsync(start, stop).ConfigureAwait(false));
         }
 
-        if (!await StoreAsync(board, stop).ConfigureAwait(false))
-        {
-            throw new FeedException("AO-CAP-8306", "The start position could not be stored.", isFinal: false);
-        }
+        await RequireStoredAsync(board, "The start position", stop).ConfigureAwait(false);
     }
 
     /// <summary>A refused request is never tried again: a time in the future would be accepted one day, and skip
@@ -321,6 +319,14 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         }
 
         board.Report(report);
+    }
+
+    private async Task RequireStoredAsync(StatusBoard board, string subject, CancellationToken stop)
+    {
+        if (!await StoreAsync(board, stop).ConfigureAwait(false))
+        {
+            throw new FeedException("AO-CAP-8306", $"{subject} could not be stored.", isFinal: false);
+        }
     }
 
     /// <returns>Whether etcd has the status now.</returns>

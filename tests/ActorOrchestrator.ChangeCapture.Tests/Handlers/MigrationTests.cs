@@ -70,6 +70,18 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
+    public async Task What_a_version_lacks_is_stored_before_it_gets_a_change()
+    {
+        await (await StartedAsync<Noted>()).DisposeAsync();
+        await SqlAsync("INSERT a VALUES (2, 'b', 0)");
+
+        await using App next = await StartAsync<Commented>();
+        await next.CalledAsync("Insert 2 ");
+
+        Assert.True(HasNote(await next.Feeds.GetAsync("app"), "Commented.Comment has no column"));
+    }
+
+    [Fact]
     public async Task A_version_that_newly_reads_a_column_gets_its_existing_values()
     {
         await (await StartedAsync<Noted>()).DisposeAsync();

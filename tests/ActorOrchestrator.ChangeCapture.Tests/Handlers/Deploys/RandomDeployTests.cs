@@ -12,6 +12,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Handlers.Deploys;
 public sealed class RandomDeployTests(ServerFixture fixture, ITestOutputHelper output) : IClassFixture<ServerFixture>
 {
     [Fact]
-    public Task Read_models_end_equal_to_their_table() =>
-        Seeds.ForEachAsync(2, async seed => output.WriteLine(await RandomDeploy.RunAsync(fixture.Server, seed)));
+    public Task Read_models_end_equal_to_their_table() => Seeds.ForEachAsync(
+        2, async seed => output.WriteLine(await RandomDeploy.RunAsync(fixture.Server, seed)),
+        regressions: [178]); // A host was killed after it had sent changes, and before it had stored its review.
 }
