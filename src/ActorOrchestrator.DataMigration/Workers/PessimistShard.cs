@@ -22,8 +22,8 @@ internal static class PessimistShard
 
         if (operation is null && ExecutionOf(work, shard.Task, ddl.Target) is null)
         {
-            DdlAnswer? answer =
-                ShardLeads.TryEndWait(work, shard, runner, ShardMode.Pessimistic, source => !WaitsAlike(source))
+            DdlAnswer? answer = FindOpenRound(work, shard, runner)
+                ?? ShardLeads.TryEndWait(work, shard, runner, ShardMode.Pessimistic, source => !WaitsAlike(source))
                 ?? FindDeadlock(work, shard, runner, info?.State.ModRevision ?? 0);
             if (answer is not null)
             {
@@ -52,6 +52,15 @@ internal static class PessimistShard
             || work.Snapshot.ValueOf(work.Keys.PessimistInfos, shard with { Source = source })?.Ddls
                 .SequenceEqual(ddl.Ddls) is true;
     }
+
+    /// <summary>A source can turn to another lock, after a restart or a yield, just as the leader has the first one
+    /// executed. The others enter no further lock until it has returned and skipped those DDLs.</summary>
+    private static DdlAnswer.Yield? FindOpenRound(WorkerTick work, ShardId shard, RunnerStatus runner) => work.Snapshot
+        .Entries(work.Keys.PessimistOperations, shard.Task).Select(entry => entry.Value)
+        .Where(told => told.Value.Exec && told.Value.Members.Contains(shard.Source, StringComparer.Ordinal)
+            && told.State.ModRevision > runner.YieldedAt)
+        .Select(told => new DdlAnswer.Yield(runner.Ddl!.Position, told.Value.Target, told.State.ModRevision))
+        .FirstOrDefault();
 
     /// <summary>A source can wait in only one lock. If two wait for each other, all follow the newest info. One that
     /// cannot do so asks again, and so has the newest.</summary>

@@ -154,7 +154,7 @@ internal abstract record DdlAnswer(string Position)
 
     /// <summary>Two sources wait for each other at different tables. This one reads on for a while, to reach the DDL of
     /// the other (pessimistic).</summary>
-    /// <param name="Revision">Of the other's info.</param>
+    /// <param name="Revision">Of the other's info, or of its order to execute the DDL.</param>
     public sealed record Yield(string Position, TableName Target, long Revision) : DdlAnswer(Position);
 
     /// <summary>Tables join or leave their merged tables. It is an answer to no DDL.</summary>

@@ -42,6 +42,35 @@ public sealed class WorkerShardTests : WorkerPlay
         Assert.Equal("1:20", Worker.Get(Keys.PessimistInfos, shard).OrElse(null!).Position);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_source_that_has_turned_to_another_lock_returns_to_the_one_that_is_executed_for_it(bool isDone)
+    {
+        var shard = new ShardId("t1", "s1");
+        Serve(ShardMode.Pessimistic);
+        RunnerStatus runner = Sharded(new DdlWait("1:20", new("db", "u"), new("shard_1", "u_1")) { Ddls = ["OTHER"] });
+        runner = runner with { Parked = runner.Parked.Add(Table, "ALTER") };
+        Report(runner);
+        Settle();
+
+        // The leader has decided on what this source had asked for before a restart, or before it gave way.
+        Worker.Put(
+            Keys.PessimistOperations, shard with { Source = "s2" },
+            new PessimistOperation(Target, Exec: true, isDone) { Ddls = ["ALTER"], Members = ["s1", "s2"] });
+        Settle();
+        DdlAnswer.Yield answer = Assert.IsType<DdlAnswer.Yield>(Assert.Single(Order.Answers));
+        Assert.Equal(Target, answer.Target);
+
+        Report(runner with
+        {
+            Ddl = new DdlWait("1:10", Target, Table) { Ddls = ["ALTER"] },
+            YieldedAt = answer.Revision,
+        });
+        Settle();
+        Assert.Equal(Target, Worker.Get(Keys.PessimistInfos, shard).OrElse(null!).Target);
+    }
+
     [Fact]
     public void A_table_is_registered_anew_when_its_schema_has_changed()
     {
