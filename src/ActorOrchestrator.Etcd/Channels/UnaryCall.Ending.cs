@@ -107,8 +107,9 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         EtcdException failure = OfAllTries(_calls.Failures.DeadlinePassed(Facts(), mayHaveLeft, _lastFailure));
         if (call is not null)
         {
-            // A member that does not answer is left for another one.
-            _calls.EndpointFailed(_endpoint!, failure.Text);
+            // A member that does not answer is left for another one. The text of a call that was not sent lists the
+            // failures of all endpoints, and would grow with each call if it became one of them.
+            _calls.EndpointFailed(_endpoint!, mayHaveLeft ? failure.Text : "no connection within the deadline");
             _calls.Tokens.Unanswered(_token);
         }
 

@@ -66,6 +66,22 @@ public sealed class UnaryCallTests
     }
 
     [Fact]
+    public async Task The_message_does_not_grow_while_no_call_gets_a_connection()
+    {
+        await using EtcdClient client = _wire.Client(_time);
+        List<string> messages = [];
+        for (int call = 0; call < 12; call++)
+        {
+            Task<PutResponse> put = client.Kv.PutAsync(Put, Deadline(300)).AsTask();
+            _wire.Last.MayHaveLeft = false;
+            _time.Advance(TimeSpan.FromMilliseconds(300));
+            messages.Add((await Assert.ThrowsAsync<EtcdException>(() => put)).Text);
+        }
+
+        Assert.Equal(messages[5], messages[^1]);
+    }
+
+    [Fact]
     public async Task A_request_that_leaves_while_its_deadline_ends_it_may_have_been_applied()
     {
         await using EtcdClient client = _wire.Client(_time);
