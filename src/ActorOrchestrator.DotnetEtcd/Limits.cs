@@ -11,10 +11,4 @@ internal static class Limits
 
     /// <summary>gRPC's deadline comes this much after the client's own, which has the better message.</summary>
     public static readonly TimeSpan DeadlineGrace = TimeSpan.FromMilliseconds(50);
-
-    /// <summary>Between two attempts of a channel to connect. gRPC's two minutes would outlast every session.</summary>
-    public static readonly TimeSpan ReconnectFirst = TimeSpan.FromMilliseconds(50);
-
-    /// <summary>See <see cref="ReconnectFirst"/>.</summary>
-    public static readonly TimeSpan ReconnectLast = TimeSpan.FromSeconds(1);
 }

@@ -1,11 +1,12 @@
-using dotnet_etcd;
+using System.Net.Sockets;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
 using Grpc.Net.Client;
+using Grpc.Net.Client.Configuration;
 
 namespace ActorOrchestrator.DotnetEtcd.Carrying;
 
-/// <summary>Makes channels by dotnet-etcd's factory, with the times that sessions need.</summary>
+/// <summary>Makes a channel for each endpoint, with dotnet-etcd's options and the times that sessions need.</summary>
 internal sealed class DotnetEtcdChannels
 {
     private readonly EtcdClientOptions _client;
@@ -25,34 +26,66 @@ internal sealed class DotnetEtcdChannels
         (_client, _options, _interceptors) = (client, options, [.. options.Interceptors]);
     }
 
-    public GrpcChannel Open(EtcdEndpoint endpoint) => new GrpcChannelFactory().CreateChannel(
-        $"{endpoint}",
-        endpoint.Port,
-        endpoint.Host,
-        endpoint.Tls ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
-        Configure,
-        _options.ConfigureSsl);
+    public GrpcChannel Open(EtcdEndpoint endpoint)
+    {
+        var channel = new GrpcChannelOptions
+        {
+            Credentials = endpoint.Tls ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
+            HttpHandler = CreateHandler(),
+            DisposeHttpClient = true,
+            MaxReceiveMessageSize = _client.MaxReceiveBytes,
+            ServiceConfig = new ServiceConfig(),
+            ThrowOperationCanceledOnCancellation = true,
+        };
+        _options.ConfigureChannel?.Invoke(channel);
+
+        // A retry policy would repeat a write whose answer was lost.
+        channel.ServiceConfig?.MethodConfigs.Clear();
+
+        // gRPC's load balancer can stay in the state Connecting for ever if a connection breaks just after it was made.
+        // A channel has one address, so it needs no balancer, and with a callback the handler connects by itself.
+        channel.ServiceConfig?.LoadBalancingConfigs.Clear();
+        if (InnermostOf(channel.HttpHandler) is SocketsHttpHandler sockets)
+        {
+            sockets.ConnectCallback ??= ConnectAsync;
+        }
+
+        return GrpcChannel.ForAddress($"{endpoint}", channel);
+    }
 
     public CallInvoker InvokerOf(GrpcChannel channel) => channel.CreateCallInvoker().Intercept(_interceptors);
 
-    private void Configure(GrpcChannelOptions channel)
+    private SocketsHttpHandler CreateHandler()
     {
-        channel.MaxReceiveMessageSize = _client.MaxReceiveBytes;
-        (channel.InitialReconnectBackoff, channel.MaxReconnectBackoff) = (Limits.ReconnectFirst, Limits.ReconnectLast);
-        if (channel.HttpHandler is SocketsHttpHandler handler)
+        var least = TimeSpan.FromSeconds(1);
+        var handler = new SocketsHttpHandler
         {
-            var least = TimeSpan.FromSeconds(1);
-            handler.ConnectTimeout = _client.ConnectTimeout;
-            handler.KeepAlivePingDelay = _client.KeepAliveInterval;
-            handler.KeepAlivePingTimeout = _client.KeepAliveTimeout > least ? _client.KeepAliveTimeout : least;
-            handler.KeepAlivePingPolicy = _client.KeepAliveWithoutCalls
+            ConnectTimeout = _client.ConnectTimeout,
+            KeepAlivePingDelay = _client.KeepAliveInterval,
+            KeepAlivePingTimeout = _client.KeepAliveTimeout > least ? _client.KeepAliveTimeout : least,
+            KeepAlivePingPolicy = _client.KeepAliveWithoutCalls
                 ? HttpKeepAlivePingPolicy.Always
-                : HttpKeepAlivePingPolicy.WithActiveRequests;
+                : HttpKeepAlivePingPolicy.WithActiveRequests,
+        };
+        _options.ConfigureSsl?.Invoke(handler.SslOptions);
+        return handler;
+    }
+
+    private static HttpMessageHandler? InnermostOf(HttpMessageHandler? handler) =>
+        handler is DelegatingHandler outer ? InnermostOf(outer.InnerHandler) : handler;
+
+    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken stop)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(context.DnsEndPoint, stop).ConfigureAwait(false);
+            return new NetworkStream(socket, ownsSocket: true);
         }
-
-        _options.ConfigureChannel?.Invoke(channel);
-
-        // dotnet-etcd repeats every call that ends as Unavailable, also a write whose answer was lost.
-        channel.ServiceConfig?.MethodConfigs.Clear();
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
     }
 }

@@ -28,7 +28,8 @@ public sealed class GrpcTransport : IEtcdTransport
         _find = (_, _) => invoker;
     }
 
-    /// <summary>Makes channels as dotnet-etcd does, without its retry policy, for each endpoint of a client.</summary>
+    /// <summary>Makes a channel for each endpoint of a client: like that of dotnet-etcd, but without its retry policy
+    /// and load balancer.</summary>
     /// <param name="options">
     /// Supplies the connection timeouts. Its <see cref="EtcdClientOptions.Tls"/> must be empty.
     /// </param>
@@ -66,7 +67,7 @@ public sealed class GrpcTransport : IEtcdTransport
 /// <summary>What the constructors of dotnet-etcd's client take.</summary>
 public sealed class DotnetEtcdOptions
 {
-    /// <summary>Changes each channel. A retry or hedging policy is removed afterwards.</summary>
+    /// <summary>Changes each channel. A retry, hedging or load balancing policy is removed afterwards.</summary>
     public Action<GrpcChannelOptions>? ConfigureChannel { get; set; }
 
     /// <summary>Sets up TLS for endpoints with <c>https</c>; null trusts the machine's authorities.</summary>

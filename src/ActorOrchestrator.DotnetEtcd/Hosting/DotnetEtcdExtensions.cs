@@ -5,7 +5,8 @@ namespace ActorOrchestrator.DotnetEtcd;
 /// <summary>Lets an orchestrator reach etcd over gRPC for .NET, see <see cref="GrpcTransport"/>.</summary>
 public static class DotnetEtcdExtensions
 {
-    /// <summary>Uses channels as dotnet-etcd makes them, one for each endpoint, without its retry policy.</summary>
+    /// <summary>Uses a channel for each endpoint: like that of dotnet-etcd, but without its retry policy and load
+    /// balancer.</summary>
     /// <param name="options">The orchestrator's options.</param>
     /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
     /// <param name="channels">What you give to dotnet-etcd's client: channel options, TLS, interceptors.</param>

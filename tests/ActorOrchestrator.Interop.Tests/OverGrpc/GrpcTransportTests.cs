@@ -51,6 +51,26 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
     }
 
     [Fact]
+    public async Task A_call_connects_by_itself_whatever_became_of_earlier_connections()
+    {
+        await using var proxy = new TcpProxy(one.Server.ClientPort);
+        await using EtcdClient client = Connect(proxy.Endpoint);
+        Task PutOnceAsync() => client.Kv
+            .PutAsync("/again", "x", options: new() { Repeat = RepeatRule.Never, Deadline = RealTime.Patience })
+            .AsTask();
+        proxy.Refuse();
+        for (int attempt = 0; attempt < 3; attempt++)
+        {
+            Assert.Equal(SendState.NotSent, (await Assert.ThrowsAsync<EtcdException>(PutOnceAsync)).Sent);
+        }
+
+        proxy.Accept();
+        await PutOnceAsync();
+
+        Assert.Equal(1, (await client.Kv.GetAsync("/again", options: new() { Deadline = RealTime.Patience }))!.Version);
+    }
+
+    [Fact]
     public async Task TLS_is_set_up_as_in_dotnet_etcd_and_the_files_of_the_own_connection_are_refused()
     {
         await using ServerProcess server = await ServerProcess.StartAsync(new() { Tls = true });
