@@ -60,7 +60,7 @@ internal sealed class TaskShow : MigrationVerb
         IEnumerable<string> lines =
         [
             .. Section("Alerts", alerts),
-            .. Section("Warnings", warnings.Select(Escapes.Controls)),
+            .. Section("Warnings", warnings),
             .. Section(
                 "Errors", detail.Errors.TakeLast(ErrorsShown).Select(one => $"{Values.Plain(one.At)}  {one.Cause}")),
             .. Section("Verify", task.Verified is { } last ? [VerifyOutput.Dated(last, picture.Now)] : []),
