@@ -92,6 +92,22 @@ internal sealed class MySqlTarget : IServerTarget
         return hasRows;
     }
 
+    public async ValueTask<TableSchema?> GetSchemaAsync(TableName table, CancellationToken stop)
+    {
+        string? shown = null;
+        await ExplainedAsync(async () =>
+            shown = await DdlExecutor.ShowCreateAsync(_lanes[0], table, stop).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        try
+        {
+            return shown is null ? null : TableSchema.Parse(shown);
+        }
+        catch (DdlException)
+        {
+            return null; // Its warning then stays, and the next DDL for the table reports the cause.
+        }
+    }
+
     public async ValueTask<bool> IsSharedAsync(
         TableName table, IEnumerable<string> exceptSources, CancellationToken stop)
     {

@@ -11,6 +11,9 @@ internal interface IServerTarget : ITarget
     /// <returns>Null if there is no such table.</returns>
     ValueTask<bool?> HasRowsAsync(TableName table, CancellationToken stop);
 
+    /// <returns>Null if there is no such table, or if its definition cannot be read.</returns>
+    ValueTask<TableSchema?> GetSchemaAsync(TableName table, CancellationToken stop);
+
     /// <summary>Whether the checkpoint of another subtask names the table, even of one that was stopped.</summary>
     /// <param name="exceptSources">Sources of this task that do not count.</param>
     ValueTask<bool> IsSharedAsync(TableName table, IEnumerable<string> exceptSources, CancellationToken stop);

@@ -119,6 +119,7 @@ internal sealed record DdlStep(
         [
             Origin!.Statements.Any(ZoneConversion.HasSeasons) ? ZoneConversion.Of(this, draft) : null,
             .. FlavorConversion.Of(this, draft, shortensAlike),
+            .. Origin.IsSpread ? GeneratedValues.Of(this, draft) : [],
         ];
         return checks.OfType<ConversionCheck>();
     }

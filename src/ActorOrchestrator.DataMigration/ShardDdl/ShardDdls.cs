@@ -51,7 +51,12 @@ internal static class ShardDdls
             .Any(name => before.Column(name) is null && other.Column(name) is not null);
 
     /// <summary>The new names of existing columns.</summary>
-    public static IEnumerable<string> RenamedColumns(IEnumerable<AlterTable?> parts, TableSchema before)
+    public static IEnumerable<string> RenamedColumns(IEnumerable<AlterTable?> parts, TableSchema before) =>
+        FormerNames(parts, before).Where(column => !column.Key.Is(column.Value)).Select(column => column.Key);
+
+    /// <summary>The columns that outlast the statements: the name of each before them, by its name after them.
+    /// </summary>
+    public static Dictionary<string, string> FormerNames(IEnumerable<AlterTable?> parts, TableSchema before)
     {
         var origins = before.Columns.ToDictionary(column => column.Name, column => column.Name, StringComparer.Ordinal);
         foreach (AlterTable? part in parts)
@@ -66,7 +71,7 @@ internal static class ShardDdls
             }
         }
 
-        return origins.Where(column => !column.Key.Is(column.Value)).Select(column => column.Key);
+        return origins;
     }
 
     public static bool Renames(AlterTable? part) => NamesOf(part) is var (from, to) && !from.Is(to);

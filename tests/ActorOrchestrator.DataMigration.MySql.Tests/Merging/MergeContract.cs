@@ -11,6 +11,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 public sealed class MergeContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, a INT); INSERT t VALUES (#, #)";
+    private const string TimedTable =
+        "CREATE TABLE t (id INT PRIMARY KEY, a DATETIME(6)); INSERT t VALUES (#, '2020-01-01 00:00:00.12345#')";
 
     [Theory]
     [InlineData("pessimistic")]
@@ -52,6 +54,51 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
+    public Task A_column_that_one_shard_has_rounded_is_named_until_all_have_done_so() =>
+        RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
+        {
+            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME(2)");
+            await CatchUpAsync(cluster);
+            await cluster.ExpectWarningAsync($"`{cluster.Name}`.`t` (`{cluster.Name}_0`.`t` has narrowed `a`)");
+
+            await cluster.RunAsync(1, "ALTER TABLE t MODIFY a DATETIME(2)");
+            await CatchUpAsync(cluster);
+            await ExpectNoWarningAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
+    public Task A_rounding_that_was_reverted_is_named_until_the_table_is_copied() =>
+        RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
+        {
+            await ReleaseAsync(cluster, "ALTER TABLE t MODIFY a DATETIME; ALTER TABLE t MODIFY a DATETIME(6)");
+            await cluster.AssertMergedAsync(isLevel: true);
+
+            await cluster.CopyAsync("t");
+            await CatchUpAsync(cluster);
+            await ExpectNoWarningAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Theory]
+    [InlineData("pessimistic", "TIMESTAMP NULL", "TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP")]
+    [InlineData("optimistic", "TIMESTAMP NULL", "TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP")]
+    [InlineData("pessimistic", "INT", "INT NOT NULL AUTO_INCREMENT")]
+    public Task NULLs_that_each_shard_replaces_with_its_own_values_are_copied(string mode, string from, string to) =>
+        RunAsync(
+            $"shard-mode: {mode}\nauto-recopy: true",
+            $"CREATE TABLE t (id INT PRIMARY KEY, a {from}, KEY (a)); INSERT t VALUES (#, NULL)",
+            async cluster =>
+            {
+                string alter = $"ALTER TABLE t MODIFY a {to}, ALGORITHM = COPY; SET timestamp = DEFAULT";
+                await cluster.RunAsync(0, $"SET timestamp = UNIX_TIMESTAMP() - 5; {alter}");
+                await cluster.RunAsync(1, alter);
+
+                await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+                await cluster.AssertMergedAsync(isLevel: false);
+            });
+
+    [Fact]
     public Task The_advised_copy_repairs_a_release_that_was_rolled_back_on_one_shard_of_a_source() =>
         MergeCluster.RunAsync(servers, ["a", "a"], async cluster =>
         {
@@ -81,8 +128,7 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.CopyAsync("t");
             await CatchUpAsync(cluster);
             Assert.Equal("1,10", await IdsAsync(cluster, "t"));
-            await RealTime.UntilAsync(
-                async () => (await cluster.ReadAsync()).Subtasks.All(one => one.Warnings.IsEmpty));
+            await ExpectNoWarningAsync(cluster);
         });
 
     [Fact]
@@ -131,6 +177,9 @@ public sealed class MergeContract(SourceServers servers)
         Assert.Equal("", string.Concat((await cluster.ReadAsync()).Subtasks.Select(subtask => subtask.Code)));
         return await cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1));
     });
+
+    private static Task ExpectNoWarningAsync(MergeCluster cluster) =>
+        RealTime.UntilAsync(async () => (await cluster.ReadAsync()).Subtasks.All(one => one.Warnings.IsEmpty));
 
     /// <summary>The second shard begins when the task has gone as far as it can without it.</summary>
     private static async Task ReleaseAsync(MergeCluster cluster, string sql)

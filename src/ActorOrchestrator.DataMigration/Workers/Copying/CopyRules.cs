@@ -88,7 +88,13 @@ internal static class CopyRules
             Uncopied = state.Uncopied.Remove(name),
             Tables = state.Tables.SetItem(
                 name,
-                state.Tables[name] with { Pending = pending, IsComplete = settings.Where is null, IsBlank = false }),
+                state.Tables[name] with
+                {
+                    Pending = pending,
+                    IsComplete = settings.Where is null,
+                    IsBlank = false,
+                    Narrowings = null,
+                }),
         };
 
     /// <summary>A new key may have the name and type of the old one, and other values.</summary>

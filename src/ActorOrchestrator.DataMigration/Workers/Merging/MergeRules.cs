@@ -24,6 +24,10 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
     public static bool HasRowsInTarget(SyncTable table) =>
         table is { IsOutside: false, IsBlank: false, Pending: null or { IsBegun: true } };
 
+    /// <summary>The shards whose values may differ in the target; see <see cref="Narrowing"/>.</summary>
+    public static IEnumerable<KeyValuePair<TableName, SyncTable>> NarrowedOf(SyncState state) =>
+        state.Tables.Where(table => table.Value is { Narrowings: not null, IsDropped: false });
+
     /// <summary>Whether the target lacks rows, or is about to, until the leader lets a copy begin.</summary>
     public static bool AwaitsCopy(SyncState state) =>
         state.Remains.Values.Any(remains => remains.Fate is not RemainsFate.Kept)

@@ -29,6 +29,20 @@ internal static class MergeWarnings
             yield return $"The target is incomplete until all sources have left and copied {List(isKept[false])}.";
         }
 
+        string[] narrowed =
+        [
+            .. from table in MergeRules.NarrowedOf(state)
+               let columns = table.Value.Narrowings!.Value.Select(one => Quoted.Write(one.Column))
+                   .Distinct(StringComparer.Ordinal)
+               select $"{table.Value.Target} ({table.Key} has narrowed {string.Join(", ", columns)})",
+        ];
+        if (narrowed is not [])
+        {
+            yield return $"The target may have values that a shard has rounded, cut or replaced: {List(narrowed)}. It "
+                + "converts them when all shards have the narrower column at the same time. If that will not happen, "
+                + $"run {copy}.";
+        }
+
         string[] outside =
         [
             .. from table in CopyRules.PendingOf(state)

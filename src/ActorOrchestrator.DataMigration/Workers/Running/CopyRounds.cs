@@ -15,6 +15,7 @@ internal sealed class CopyRounds(
 
     private readonly SubtaskConfig _config = setting.Config;
     private readonly MembershipOrders _orders = new(tracker.Core, target);
+    private readonly NarrowingReview _narrowings = new(target, setting.Time);
     private ImmutableSortedDictionary<TableName, SyncTable>? _checked;
     private List<LoadUnit> _units = [];
     private bool _hasAdmitted;
@@ -84,12 +85,22 @@ internal sealed class CopyRounds(
         await pump.JumpAsync(step, stop).ConfigureAwait(false);
     }
 
-    /// <summary>Looks now and then for what no event announces: a new grant, or a change by hand in the target.
-    /// </summary>
+    /// <summary>Looks now and then for what no event announces: a new grant, or a change that others have made in the
+    /// target.</summary>
     public async ValueTask ReviewAsync(CancellationToken stop)
     {
-        bool isDue = _reviewedAt is not { } at || setting.Time.GetElapsedTime(at) >= ReviewInterval;
-        if (!isDue || !pump.IsAtEnd || State is not { Unit: SyncUnit.Sync, Wait: null, IsAsking: false })
+        if (!pump.IsAtEnd || State is not { Unit: SyncUnit.Sync, Wait: null, IsAsking: false })
+        {
+            return;
+        }
+
+        SyncState followed = await _narrowings.ReviewAsync(State, stop).ConfigureAwait(false);
+        if (!ReferenceEquals(followed, State))
+        {
+            await pump.JumpAsync(new SyncStep(followed), stop).ConfigureAwait(false);
+        }
+
+        if (_reviewedAt is { } at && setting.Time.GetElapsedTime(at) < ReviewInterval)
         {
             return;
         }

@@ -79,6 +79,11 @@ internal sealed partial class SyncCore
     {
         SyncTable table = state.Tables[name];
         Alteration change = LoggedDdl.At(at, () => Alteration.Of(statements, table.Schema));
+        if (config is { ShardMode: ShardMode.Optimistic, HasMembership: true } && MergeRules.HasRowsInTarget(table))
+        {
+            table = table.With(Narrowing.After(table.Narrowings ?? [], name, table.Schema, change));
+        }
+
         table = table with
         {
             Schema = KeyTracking.Complete(state, name, change.After),

@@ -3,6 +3,7 @@ using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -179,6 +180,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
     /// <summary>Of a shard; see <see cref="ShardDdl.DdlTrail"/>.</summary>
     public string? Trail { get; init; }
 
+    /// <summary>Of a shard in optimistic mode: those that its target has not followed; null for none.</summary>
+    public ImmutableArray<Narrowing>? Narrowings { get; init; }
+
     /// <summary>Whether its target did not exist before the task copied it.</summary>
     public bool IsOwn { get; init; }
 
@@ -208,6 +212,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 
     /// <summary>When <c>auto-recopy</c> last began to copy it, in Unix milliseconds; null if it never has.</summary>
     public ImmutableArray<long>? RecopiedAt { get; init; }
+
+    public SyncTable With(ImmutableArray<Narrowing> narrowings) =>
+        this with { Narrowings = narrowings.IsEmpty ? null : narrowings };
 }
 
 /// <summary>Why a table is left behind: its events are ignored, and will be read again.</summary>

@@ -7,7 +7,7 @@ internal sealed record AppColumn(string Name, string Type, bool IsNullable = tru
 {
     public bool IsText => Type.StartsWith("VARCHAR", StringComparison.Ordinal);
 
-    public bool IsTime => Type is "DATETIME";
+    public bool IsTime => Type.StartsWith("DATETIME", StringComparison.Ordinal);
 
     public string Sql =>
         $"{Name} {Type}{(IsNullable ? "" : " NOT NULL")}{(Default is null ? "" : $" DEFAULT {Default}")}";
@@ -35,6 +35,7 @@ internal sealed class AppHistory(Random random)
     private static readonly string[] TableNames = ["t0", "t1", "t2", "t3"];
     private static readonly string[] ColumnNames = ["a", "b", "c", "d", "e"];
     private static readonly string[] Types = ["INT", "BIGINT", "VARCHAR(20)", "VARCHAR(40)"];
+    private static readonly string[] TimeTypes = ["DATETIME(6)", "DATETIME(2)", "DATETIME"];
 
     private readonly List<AppStep> _steps = [];
 
@@ -66,8 +67,9 @@ internal sealed class AppHistory(Random random)
             < 22 => AddColumn,
             < 32 => DropColumn,
             < 42 => RenameColumn,
-            < 58 => ModifyColumn,
-            < 62 => ReplaceColumn,
+            < 54 => ModifyColumn,
+            < 60 => ChangePrecision,
+            < 64 => ReplaceColumn,
             < 72 => AddIndex,
             < 77 => DropIndex,
             < 83 => ChangeParent,
@@ -90,6 +92,7 @@ internal sealed class AppHistory(Random random)
 
     private AppColumn NewColumn(string name) => random.Next(20) switch
     {
+        < 3 => new AppColumn(name, TimeTypes[0]),
         < 11 => new AppColumn(name, random.Pick(Types)),
         < 16 => new AppColumn(name, random.Pick(Types), random.Chance(50), $"'{random.Next(1, 9)}'"),
         < 19 => new AppColumn(name, random.Pick(Types), IsNullable: false),
@@ -199,6 +202,17 @@ internal sealed class AppHistory(Random random)
             : "";
         Add($"{backfill}ALTER TABLE {table.Name} MODIFY {column.Sql}",
             table, table with { Columns = table.Columns.Replace(old, column) });
+    }
+
+    /// <summary>A server drops digits of a time without an error, and without a row in the binlog.</summary>
+    private void ChangePrecision(AppTable table)
+    {
+        if (table.Columns.Find(column => column is { IsTime: true, Default: null }) is { } old)
+        {
+            AppColumn column = old with { Type = FreeName(TimeTypes, [old.Type])! };
+            Add($"ALTER TABLE {table.Name} MODIFY {column.Sql}",
+                table, table with { Columns = table.Columns.Replace(old, column) });
+        }
     }
 
     private void AddIndex(AppTable table)

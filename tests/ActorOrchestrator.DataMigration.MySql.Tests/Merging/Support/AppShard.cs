@@ -37,7 +37,7 @@ internal sealed class AppShard(MergeCluster cluster, int number, IReadOnlyList<A
     private string ValueOf(AppColumn column) => column switch
     {
         { IsNullable: true } when random.Chance(15) => "NULL",
-        { IsTime: true } => $"'2020-01-01' + INTERVAL {NextNumber()} SECOND",
+        { IsTime: true } => $"'2020-01-01' + INTERVAL {NextNumber()}.{random.Next(1_000_000):D6} SECOND",
         _ => $"{NextNumber()}",
     };
 

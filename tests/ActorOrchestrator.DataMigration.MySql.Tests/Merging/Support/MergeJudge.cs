@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.DataMigration.Commands;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
@@ -5,8 +6,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 /// <summary>Compares a merged database with its shards, as the servers report them.</summary>
 internal static class MergeJudge
 {
-    /// <summary>The target has every value of every shard. It has other rows only if the status names their table.
-    /// </summary>
+    /// <summary>The target has every value of every shard. It has other rows, or other digits of a time, only if the
+    /// status names their table.</summary>
     /// <param name="isLevel">Whether all shards have the same definitions, which the target must have too.</param>
     /// <param name="mayBeWider">Whether the target may lack an index or a NOT NULL, as after a shard has left an
     /// optimistic lock (decision 0067).</param>
@@ -21,7 +22,12 @@ internal static class MergeJudge
             {
                 shards.Add((name, shard));
                 expected[name] = expected.GetValueOrDefault(name) + shard.Rows.Count;
-                AssertHasValues(target.GetValueOrDefault(name), shard, $"{database}.{name}");
+                Table? merged = target.GetValueOrDefault(name);
+                Assert.Null(FindDifference(merged, shard, $"{database}.{name}", IsSameOrRounded));
+                if (FindDifference(merged, shard, $"{database}.{name}", string.Equals) is { } rounded)
+                {
+                    await cluster.ExpectWarningAsync($"`{database}`.`{name}` has narrowed", rounded);
+                }
             }
         }
 
@@ -37,15 +43,20 @@ internal static class MergeJudge
             .Select(one => one.Name);
         foreach (string name in larger.Union(different, StringComparer.Ordinal))
         {
-            // A report follows its checkpoint.
-            await RealTime.UntilAsync(
-                async () => (await cluster.ReadAsync()).Subtasks.SelectMany(one => one.Warnings)
-                    .Any(warning => warning.Contains($"`{cluster.Name}`.`{name}`", StringComparison.Ordinal)),
-                () => $"No warning names {name}, which has {target.GetValueOrDefault(name)?.Rows.Count} rows for "
-                    + $"{expected.GetValueOrDefault(name)}.\ntarget: {target.GetValueOrDefault(name)?.Definition}\n"
-                    + $"shards: {shards.Find(one => one.Name.Is(name)).Shard?.Definition}");
+            await cluster.ExpectWarningAsync(
+                $"`{cluster.Name}`.`{name}`",
+                $"It has {target.GetValueOrDefault(name)?.Rows.Count} rows for {expected.GetValueOrDefault(name)}.\n"
+                + $"target: {target.GetValueOrDefault(name)?.Definition}\n"
+                + $"shards: {shards.Find(one => one.Name.Is(name)).Shard?.Definition}");
         }
     }
+
+    /// <summary>Waits, because a report follows its checkpoint.</summary>
+    public static Task ExpectWarningAsync(this MergeCluster cluster, string text, string reason = "") =>
+        RealTime.UntilAsync(
+            async () => (await cluster.ReadAsync()).Subtasks.SelectMany(one => one.Warnings)
+                .Any(warning => warning.Contains(text, StringComparison.Ordinal)),
+            () => $"No warning has {text}. {reason}");
 
     private static bool Fits(Table? target, Table shard, bool mayBeWider)
     {
@@ -66,16 +77,28 @@ internal static class MergeJudge
             .Replace(" YES NULL", " YES ", StringComparison.Ordinal));
     }
 
-    private static void AssertHasValues(Table? target, Table shard, string name)
+    private static string? FindDifference(Table? target, Table shard, string name, Func<string?, string?, bool> isSame)
     {
         foreach ((string id, Dictionary<string, string?> row) in shard.Rows)
         {
-            Dictionary<string, string?>? merged = target?.Rows.GetValueOrDefault(id);
-            Assert.True(
-                merged is not null && row.All(merged.Contains),
-                $"{name} has {string.Join(' ', row)}, and the target {string.Join(' ', merged ?? [])}.");
+            Dictionary<string, string?> merged = target?.Rows.GetValueOrDefault(id) ?? [];
+            if (!row.All(own => merged.TryGetValue(own.Key, out string? value) && isSame(own.Value, value)))
+            {
+                return $"{name} has {string.Join(' ', row)}, and the target {string.Join(' ', merged)}.";
+            }
         }
+
+        return null;
     }
+
+    private static bool IsSameOrRounded(string? one, string? other) =>
+        string.Equals(one, other, StringComparison.Ordinal)
+        || (TimeOf(one) - TimeOf(other))?.Duration().TotalSeconds < 1;
+
+    private static DateTime? TimeOf(string? value) => DateTime.TryParseExact(
+        value, "yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime time)
+        ? time
+        : null;
 
     private static async Task<Dictionary<string, Table>> ReadAsync(LocalServer server, string database)
     {
@@ -89,20 +112,28 @@ internal static class MergeJudge
             "SELECT TABLE_NAME, REFERENCED_TABLE_NAME, DELETE_RULE FROM information_schema.REFERENTIAL_CONSTRAINTS "
             + $"WHERE CONSTRAINT_SCHEMA = '{database}'");
         Dictionary<string, Table> tables = new(StringComparer.Ordinal);
-        foreach (IGrouping<string, string> table in columns.GroupBy(column => column[0]!, column => column[1]!))
+        foreach (IGrouping<string, string?[]> table in columns.GroupBy(column => column[0]!))
         {
             IEnumerable<string> parts = columns.Concat(indexes).Concat(keys).Where(part => table.Key.Is(part[0]!))
                 .Select(part => string.Join(' ', part[1..]));
-            string values = string.Join(',', table.Select(name => $"CAST(`{name}` AS CHAR)"));
+            string values = string.Join(',', table.Select(column => TextOf(column[1]!, type: column[2]!)));
             IReadOnlyList<string?[]> rows = await server.QueryAsync($"SELECT {values} FROM {database}.{table.Key}");
             tables[table.Key] = new Table(
                 string.Join(", ", parts.Order(StringComparer.Ordinal)),
-                rows.Select(row => table.Zip(row).ToDictionary(StringComparer.Ordinal))
+                rows.Select(row => table.Select(column => column[1]!).Zip(row).ToDictionary(StringComparer.Ordinal))
                     .ToDictionary(row => row["id"]!, StringComparer.Ordinal));
         }
 
         return tables;
     }
+
+    /// <summary>The servers have different time zones.</summary>
+    private static string TextOf(string column, string type) => type.Split('(')[0] switch
+    {
+        "datetime" => $"DATE_FORMAT(`{column}`, '%Y-%m-%d %T.%f')",
+        "timestamp" => $"CAST(UNIX_TIMESTAMP(`{column}`) AS CHAR)",
+        _ => $"CAST(`{column}` AS CHAR)",
+    };
 
     /// <param name="Rows">By id.</param>
     private sealed record Table(string Definition, Dictionary<string, Dictionary<string, string?>> Rows);
