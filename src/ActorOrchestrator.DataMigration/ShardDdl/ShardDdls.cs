@@ -50,6 +50,14 @@ internal static class ShardDdls
         RenamedColumns(ddls.Select(Read), before)
             .Any(name => before.Column(name) is null && other.Column(name) is not null);
 
+    /// <summary>Whether another shard has a column that the statements add, with another definition that fits the same
+    /// merged table.</summary>
+    public static bool HaveAddedAndChangedIn(TableSchema other, IEnumerable<string> ddls, TableSchema before) =>
+        ddls.Select(Read).OfType<AddColumn>().Any(add =>
+            before.Column(add.Column) is null && other.Column(add.Column) is { } there
+            && before.Add(add.Definition.Column) is var after && after.Column(add.Column) != there
+            && SchemaLattice.Join(after, other).Schema is not null);
+
     /// <summary>The new names of existing columns.</summary>
     public static IEnumerable<string> RenamedColumns(IEnumerable<AlterTable?> parts, TableSchema before) =>
         FormerNames(parts, before).Where(column => !column.Key.Is(column.Value)).Select(column => column.Key);

@@ -37,10 +37,14 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
             return true;
         }
 
-        // An optimistic lock judges all else by itself.
-        return mode is ShardMode.Pessimistic
-            && (ShardDdls.AreNeedlessIn(Schema, ddls, waiter.Schema)
-                || (ShardDdls.ChangeOnlyIndexes(ddls) && waiter.IsBehind(this)));
+        if (mode is ShardMode.Pessimistic)
+        {
+            return ShardDdls.AreNeedlessIn(Schema, ddls, waiter.Schema)
+                || (ShardDdls.ChangeOnlyIndexes(ddls) && waiter.IsBehind(this));
+        }
+
+        // An optimistic lock judges all else by itself, also shards that have gone different ways from one definition.
+        return !waiter.IsBehind(this) && ShardDdls.HaveAddedAndChangedIn(Schema, ddls, waiter.Schema);
     }
 
     /// <summary>Whether this shard is at a definition that another one has left.</summary>

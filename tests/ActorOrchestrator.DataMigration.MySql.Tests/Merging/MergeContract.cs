@@ -98,6 +98,28 @@ public sealed class MergeContract(SourceServers servers)
                 await cluster.AssertMergedAsync(isLevel: false);
             });
 
+    [Theory]
+    [InlineData("BIGINT NOT NULL DEFAULT 1")]
+    [InlineData("INT NOT NULL")]
+    public Task A_shard_does_not_wait_for_one_that_added_and_changed_the_column_before_the_task(string later) =>
+        RunWithShardAheadAsync($"ALTER TABLE t ADD d BIGINT NOT NULL; ALTER TABLE t MODIFY d {later}", async cluster =>
+        {
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
+    public Task A_copy_ends_the_conflict_with_a_shard_that_changed_the_new_column_before_the_task() =>
+        RunWithShardAheadAsync("ALTER TABLE t ADD d INT; ALTER TABLE t MODIFY d VARCHAR(20)", async cluster =>
+        {
+            await RealTime.UntilAsync(async () => !(await cluster.Client.ReadAsync(default)).Locks.IsEmpty);
+
+            await cluster.CopyAsync("t");
+
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
     [Fact]
     public Task The_advised_copy_repairs_a_release_that_was_rolled_back_on_one_shard_of_a_source() =>
         MergeCluster.RunAsync(servers, ["a", "a"], async cluster =>
@@ -198,6 +220,18 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.RunAsync(1, setup.Replace('#', '1'));
             await cluster.StartAsync(settings, route);
             await CatchUpAsync(cluster);
+            await test(cluster);
+        });
+
+    /// <summary>The second shard runs a release before the task starts, and the first one afterwards.</summary>
+    private Task RunWithShardAheadAsync(string release, Func<MergeCluster, Task> test) =>
+        MergeCluster.RunAsync(servers, ["a", "b"], async cluster =>
+        {
+            await cluster.RunAsync(0, Table.Replace('#', '0'));
+            await cluster.RunAsync(1, $"{Table.Replace('#', '1')}; {release}");
+            await cluster.StartAsync("shard-mode: optimistic\nauto-recopy: true");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(0, release);
             await test(cluster);
         });
 
