@@ -35,6 +35,9 @@ internal sealed record ShardTableRecord(TableName Target, string Schema) : Store
     /// <summary>See <see cref="ShardDdl.DdlTrail"/>.</summary>
     public string? Trail { get; init; }
 
+    /// <summary>See <see cref="Workers.Merging.ShardConversions"/>; null for none.</summary>
+    public ImmutableArray<ColumnConversion>? Conversions { get; init; }
+
     /// <summary>Whether it neither writes to the target nor takes part in its locks.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOutside { get; init; }
@@ -47,6 +50,13 @@ internal sealed record ShardTableRecord(TableName Target, string Schema) : Store
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNew { get; init; }
 }
+
+/// <summary>The last change of a shard's column whose result depends on the session.</summary>
+/// <param name="Column">Its present name.</param>
+/// <param name="Type">The type that it has led to.</param>
+/// <param name="Rules">The settings that mattered, such as <c>time zone +02:00</c>.</param>
+/// <param name="IsExecuted">Whether the target has executed the statement of this shard.</param>
+internal sealed record ColumnConversion(string Column, string Type, string Rules, bool IsExecuted);
 
 /// <summary>All tables of a source that go to one target have reached these DDLs; the source waits.</summary>
 /// <param name="Target">The downstream table.</param>

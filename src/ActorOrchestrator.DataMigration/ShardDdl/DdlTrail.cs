@@ -3,7 +3,7 @@ namespace ActorOrchestrator.DataMigration.ShardDdl;
 /// <summary>The last DDLs that a shard has passed, oldest first. Comparing two trails shows which shard is ahead, even
 /// if it has returned to an earlier definition. Pure.</summary>
 /// <param name="Text">For each DDL, the digests of the columns before it and of its statements, and a sign that says
-/// whether it was additive.</param>
+/// which <see cref="Lead"/> it gave.</param>
 internal readonly record struct DdlTrail(string? Text)
 {
     public const int MaxLength = 100;
@@ -11,11 +11,13 @@ internal readonly record struct DdlTrail(string? Text)
     private const int KeyLength = 2 * ShardForms.DigestLength;
     private const int EntryLength = KeyLength + 1;
     private const char Additive = '+';
+    private const char Resizing = '~';
+    private const char Breaking = '!';
 
     /// <param name="before">See <see cref="ShardForms.ForLocks"/>.</param>
     public DdlTrail After(TableSchema before, ImmutableArray<string> ddls)
     {
-        string text = $"{Text}{KeyOf(before, ddls)}{(ShardDdls.IsAdditive(ddls, before) ? Additive : '!')}";
+        string text = $"{Text}{KeyOf(before, ddls)}{SignOf(before, ddls)}";
         return new(text[Math.Max(0, text.Length - (MaxLength * EntryLength))..]);
     }
 
@@ -36,12 +38,30 @@ internal readonly record struct DdlTrail(string? Text)
             string key = entries[i][..KeyLength];
             if (key.StartsWith(columns, StringComparison.Ordinal) && Count(entries[..(i + 1)], key) > other.Count(key))
             {
-                return entries[i..].All(entry => entry[^1] is Additive) ? Lead.Additive : Lead.Breaking;
+                return entries[i..].Max(LeadOf);
             }
         }
 
         return Lead.None;
     }
+
+    private static char SignOf(TableSchema before, ImmutableArray<string> ddls)
+    {
+        string[] others = [.. ddls.Where(ddl => !ShardDdls.IsAdditive([ddl], before))];
+        if (others is [])
+        {
+            return Additive;
+        }
+
+        return others.All(ddl => ShardDdls.IsResizing(ddl, before)) ? Resizing : Breaking;
+    }
+
+    private static Lead LeadOf(string entry) => entry[^1] switch
+    {
+        Additive => Lead.Additive,
+        Resizing => Lead.Resizing,
+        _ => Lead.Breaking,
+    };
 
     private static string KeyOf(TableSchema before, ImmutableArray<string> ddls) =>
         ShardForms.ColumnsOf(before) + ShardForms.Digest(ddls);
@@ -60,5 +80,9 @@ internal enum Lead
 
     /// <summary>The merged table can take the rows of the shard that is behind.</summary>
     Additive,
+
+    /// <summary>Columns have also become wider or narrower, which an optimistic lock lets each shard do alone.
+    /// </summary>
+    Resizing,
     Breaking,
 }

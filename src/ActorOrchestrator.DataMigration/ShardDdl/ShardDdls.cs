@@ -25,6 +25,12 @@ internal static class ShardDdls
     public static bool IsAdditive(IEnumerable<string> ddls, TableSchema before) => ddls.Select(Read).All(
         part => part is AddIndex { Index.IsUnique: false } || IsOptionalColumn(part, before) || IsIdle(part, before));
 
+    /// <summary>Whether a statement makes existing columns only wider or only narrower.</summary>
+    public static bool IsResizing(string ddl, TableSchema before) =>
+        Read(ddl) is (ModifyColumn or SetDefault or SetCharset) and var part && !Renames(part)
+        && part.Try(before) is { Effect: not DdlEffect.Conflict, Schema: { } after }
+        && SchemaLattice.Compare(after, before).Sign is not null;
+
     /// <summary>What a shard executes by itself if others have passed the statements without it.</summary>
     /// <returns>Null if that could change the rows of the others, or would miss its own.</returns>
     public static ImmutableArray<string>? Repeatable(IEnumerable<string> ddls, TableSchema before)

@@ -86,6 +86,9 @@ internal sealed record TrackedTable(TableName Target, string Schema)
     /// <inheritdoc cref="ShardTableRecord.Trail"/>
     public string? Trail { get; init; }
 
+    /// <inheritdoc cref="ShardTableRecord.Conversions"/>
+    public ImmutableArray<ColumnConversion>? Conversions { get; init; }
+
     /// <inheritdoc cref="ShardTableRecord.IsOutside"/>
     public bool IsOutside { get; init; }
 
@@ -99,6 +102,7 @@ internal sealed record TrackedTable(TableName Target, string Schema)
     {
         LockSchema = LockSchema,
         Trail = Trail,
+        Conversions = Conversions,
         IsOutside = IsOutside,
         IsBlank = IsBlank,
         IsNew = IsNew,

@@ -86,7 +86,8 @@ internal static class TableKeeping
 
     private static bool IsSame(ShardTableRecord one, ShardTableRecord other) =>
         (one.Target, one.Schema, one.LockSchema, one.Trail, one.IsOutside, one.IsBlank)
-        == (other.Target, other.Schema, other.LockSchema, other.Trail, other.IsOutside, other.IsBlank);
+        == (other.Target, other.Schema, other.LockSchema, other.Trail, other.IsOutside, other.IsBlank)
+        && (one.Conversions ?? []).SequenceEqual(other.Conversions ?? []);
 
     private static bool IsSame(ShardSourceRecord one, ShardSourceRecord other) =>
         (one.Tables, one.Ticket, one.IsAsking, one.Outsiders)

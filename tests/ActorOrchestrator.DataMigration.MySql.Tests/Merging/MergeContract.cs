@@ -80,6 +80,38 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.AssertMergedAsync(isLevel: true);
         });
 
+    [Fact]
+    public Task A_copy_takes_all_shards_while_only_one_has_narrowed_a_column() =>
+        RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
+        {
+            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME NOT NULL");
+            await cluster.RunAsync(1, "INSERT t VALUES (11, NULL)");
+            await cluster.ExpectWarningAsync("has narrowed");
+
+            await cluster.CopyAsync("t");
+
+            await CatchUpAsync(cluster);
+            await ExpectNoWarningAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: false);
+        });
+
+    [Theory]
+    [InlineData("pessimistic")]
+    [InlineData("optimistic")]
+    public Task Shards_that_convert_a_column_in_different_time_zones_are_named_until_the_table_is_copied(string mode) =>
+        RunAsync($"shard-mode: {mode}", TimedTable, async cluster =>
+        {
+            await ReleaseAsync(
+                cluster, "SET time_zone = '+0#:00'; ALTER TABLE t MODIFY a TIMESTAMP(6) NULL; SET time_zone = DEFAULT");
+            await cluster.ExpectWarningAsync("has converted `a`");
+
+            await cluster.CopyAsync("t");
+
+            await CatchUpAsync(cluster);
+            await ExpectNoWarningAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
     [Theory]
     [InlineData("pessimistic", "TIMESTAMP NULL", "TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP")]
     [InlineData("optimistic", "TIMESTAMP NULL", "TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP")]

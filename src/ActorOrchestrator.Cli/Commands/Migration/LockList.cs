@@ -62,7 +62,8 @@ internal sealed class LockList : LookVerb
             Note = locks is [] && withoutLock is [] ? "No DDLs are waiting."
                 : locks is [] ? $"No lock exists yet, but tables are waiting:\n{string.Join('\n', withoutLock)}"
                 : toType is [] ? null
-                : $"Most locks resolve automatically. If one does not, run:\n{string.Join('\n', toType)}",
+                : "Most locks resolve automatically. If one does not, see ao lock show. To force it, run:\n"
+                    + string.Join('\n', toType),
         };
     }
 }

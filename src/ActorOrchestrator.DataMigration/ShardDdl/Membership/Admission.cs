@@ -27,13 +27,16 @@ internal sealed record Admission(ShardMode Mode, bool AcceptsDifferences)
         }
 
         Lead lead = members.SelectMany(member => new[] { LeadOf(member, shard), LeadOf(shard, member) }).Max();
+        TableSchema[] schemas = [.. members.Select(member => member.Schema)];
         if (lead is not Lead.None)
         {
-            return lead is Lead.Additive
-                && members.Any(member => ShardForms.HaveSameCascades(shard.Schema, member.Schema));
+            // Optimistic shards may stay different for ever, and a new copy has to take them all.
+            bool mayDiffer = Mode is ShardMode.Optimistic && (lead is Lead.Resizing || AcceptsDifferences)
+                && SchemaLattice.Join([.. schemas, shard.Schema]).Schema is not null;
+            return (lead is Lead.Additive || mayDiffer)
+                && Array.Exists(schemas, member => ShardForms.HaveSameCascades(shard.Schema, member));
         }
 
-        TableSchema[] schemas = [.. members.Select(member => member.Schema)];
         if (Mode is ShardMode.Pessimistic && !AcceptsDifferences && UniqueKeysLackedBy(shard, members).Any())
         {
             return false;

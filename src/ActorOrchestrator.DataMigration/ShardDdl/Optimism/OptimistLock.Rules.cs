@@ -87,6 +87,11 @@ internal sealed partial record OptimistLock
                    && (!HasForm(other.Value.Wanted, before, after) || Order(other.Value.Wanted, before) is not null)
                select other.Key.Name,
         ];
+        if (others is [])
+        {
+            return $"{ddl} waits for shards that have not yet made the earlier changes of this one.";
+        }
+
         string more = others.Length > Named ? $" and {others.Length - Named} more" : "";
         return $"{ddl} waits for the same change in {string.Join(", ", others.Take(Named))}{more}.";
     }

@@ -35,6 +35,15 @@ internal static class UnlockPreview
         ImmutableArray<string> notes = misfits is []
             ? [becomes]
             : [becomes, $"Rows of {NameList.Of([.. misfits])} do not fit it, and will stop their subtasks."];
+        bool converts = isExecuted && change.Ddls.Select(ShardDdls.Read).OfType<ModifyColumn>().Any(modify =>
+            now.Schema.Column(modify.Column)?.Type != schema.Column(modify.Definition.Column.Name)?.Type);
+        if (converts && misfits is not [])
+        {
+            notes = notes.Add(
+                "The target also converts the values that it has of those shards, and no warning says so later. If "
+                + $"the change was reverted, run ao task copy {before.Id.Task} {ShellWord.Of(before.Id.Target)}.");
+        }
+
         return notes.AddRange(
             from add in change.Ddls.Select(ShardDdls.Read).OfType<AddColumn>()
             where before.Dropped.ContainsKey(before.Id.Column(add.Column, table))

@@ -94,6 +94,7 @@ internal static class CopyRules
                     IsComplete = settings.Where is null,
                     IsBlank = false,
                     Narrowings = null,
+                    Conversions = null,
                 }),
         };
 

@@ -38,9 +38,8 @@ internal static class MergeWarnings
         ];
         if (narrowed is not [])
         {
-            yield return $"The target may have values that a shard has rounded, cut or replaced: {List(narrowed)}. It "
-                + "converts them when all shards have the narrower column at the same time. If that will not happen, "
-                + $"run {copy}.";
+            yield return $"The target may have values that a shard has rounded, cut or replaced: {List(narrowed)}. "
+                + $"If this warning remains when all shards have the same release, run {copy}.";
         }
 
         string[] outside =
@@ -54,6 +53,32 @@ internal static class MergeWarnings
             yield return $"The target lacks the rows of {List(outside)}. Each is copied when it has the definition of "
                 + $"the other shards. To merge different ones, set {CheckItems.Field}: [{CheckItems.Shards}].";
         }
+    }
+
+    /// <summary>Names the shards whose values the target has converted by the rules of another one.</summary>
+    /// <param name="published">The shards of all sources.</param>
+    /// <returns>Null if there is none.</returns>
+    public static string? OfConversions(
+        string task, IReadOnlyDictionary<TableName, TrackedTable> tables, IEnumerable<ShardTableRecord> published)
+    {
+        if (tables.Values.All(table => table.Conversions is null))
+        {
+            return null;
+        }
+
+        ILookup<TableName, ColumnConversion> byTarget = published
+            .SelectMany(shard => shard.Conversions ?? [], (shard, conversion) => (shard.Target, conversion))
+            .ToLookup(one => one.Target, one => one.conversion);
+        string[] differing =
+        [
+            .. from table in tables
+               from own in ShardConversions.Differing(table.Value.Conversions ?? [], byTarget[table.Value.Target])
+               select $"{table.Value.Target} ({table.Key} has converted {Quoted.Write(own.Column)}: {own.Rules})",
+        ];
+        return differing is []
+            ? null
+            : "The target may have other values, because it has converted a column with the settings of another shard: "
+                + $"{List(differing)}. For the source's values, run ao task copy {ShellWord.Of(task)} <table>.";
     }
 
     private static string List(IEnumerable<Remains> remains) =>

@@ -12,19 +12,31 @@ namespace ActorOrchestrator.DataMigration.Workers.Merging;
 /// <param name="Type">The narrower type, as SQL; null if the column has become NOT NULL.</param>
 internal sealed record Narrowing(string Column, string? Type)
 {
+    /// <summary>Whether the values were rounded again before the target followed. It may then round only once, which
+    /// can give another result.</summary>
+    public bool IsRoundedTwice { get; init; }
+
     /// <summary>Those of a shard after an ALTER TABLE.</summary>
     /// <param name="known">Those before it.</param>
     public static ImmutableArray<Narrowing> After(
         ImmutableArray<Narrowing> known, TableName shard, TableSchema before, Alteration change)
     {
         bool isLenient = change.Statements.Any(statement => IsLenient(statement, shard));
+        bool rounds = change.Statements.Any(statement => statement.Session?.TruncatesFractions is not true);
         List<Narrowing> all = [];
         foreach ((string name, string former) in ShardDdls.FormerNames(change.Parts.OfType<AlterTable>(), before))
         {
-            all.AddRange(known.Where(one => one.Column.Is(former)).Select(one => one with { Column = name }));
-            if (change.After.Column(name) is { } column)
+            if (change.After.Column(name) is not { } column)
             {
-                all.AddRange(Between(before.Column(former)!, column, isLenient));
+                continue;
+            }
+
+            Narrowing[] earlier = [.. known.Where(one => one.Column.Is(former))];
+            all.AddRange(earlier.Select(one => one with { Column = name }));
+            foreach (Narrowing next in Between(before.Column(former)!, column, isLenient))
+            {
+                bool isSecond = next.Type is { } type && earlier.Any(one => one.Type?.Is(type) is false);
+                all.Add(next with { IsRoundedTwice = rounds && column.Type.IsTime && isSecond });
             }
         }
 
@@ -34,7 +46,7 @@ internal sealed record Narrowing(string Column, string? Type)
     /// <summary>Whether the merged table has converted its values too.</summary>
     public bool HasReached(TableSchema target)
     {
-        if (target.Column(Column) is not { } column)
+        if (IsRoundedTwice || target.Column(Column) is not { } column)
         {
             return false;
         }

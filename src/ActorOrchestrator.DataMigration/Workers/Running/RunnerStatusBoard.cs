@@ -207,6 +207,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
                 {
                     LockSchema = forLocks.Equals(table.Schema) ? null : forLocks.ToSql(table.Target.Table),
                     Trail = table.Trail,
+                    Conversions = table.Conversions,
                     IsOutside = table.IsOutside,
                     IsNew = table.IsNew,
                     IsBlank = table.IsBlank && setting.Config.HasMembership,
@@ -220,6 +221,6 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
     private bool IsShown(TableName name, SyncTable table) =>
         _shown.GetValueOrDefault(name) is { IsDropped: false } shown
         && ReferenceEquals(shown.Schema, table.Schema)
-        && (shown.Target, shown.Trail, shown.IsOutside, shown.IsBlank)
-            == (table.Target, table.Trail, table.IsOutside, table.IsBlank);
+        && (shown.Target, shown.Trail, shown.Conversions, shown.IsOutside, shown.IsBlank)
+            == (table.Target, table.Trail, table.Conversions, table.IsOutside, table.IsBlank);
 }

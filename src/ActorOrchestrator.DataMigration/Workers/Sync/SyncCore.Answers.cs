@@ -75,13 +75,21 @@ internal sealed partial class SyncCore
     /// <summary>A shard behind a DDL.</summary>
     private SyncState Passed(
         SyncState state, TableName name, ImmutableArray<string> ddls, IEnumerable<WrittenDdl> statements,
-        LogPosition at)
+        LogPosition at, bool isExecutor = false)
     {
         SyncTable table = state.Tables[name];
         Alteration change = LoggedDdl.At(at, () => Alteration.Of(statements, table.Schema));
         if (config is { ShardMode: ShardMode.Optimistic, HasMembership: true } && MergeRules.HasRowsInTarget(table))
         {
             table = table.With(Narrowing.After(table.Narrowings ?? [], name, table.Schema, change));
+        }
+
+        if (config.HasMembership && (isExecutor || MergeRules.HasRowsInTarget(table)))
+        {
+            table = table with
+            {
+                Conversions = ShardConversions.After(table.Conversions ?? [], table.Schema, change, isExecutor),
+            };
         }
 
         table = table with
@@ -238,8 +246,9 @@ internal sealed partial class SyncCore
         // Each shard has its own order of columns. One that an earlier version has parked has only the normal form.
         DdlOrigin? OriginOf(TableName name) => isGroup ? state.Tables[name].Park!.Origin : state.Asked;
         ImmutableArray<WrittenDdl> normal = [.. wait.Ddls.Select(sql => new WrittenDdl(sql))];
-        SyncState done = names.Aggregate(
-            state, (before, name) => Passed(before, name, wait.Ddls, OriginOf(name)?.Statements ?? normal, at));
+        SyncState done = names.Aggregate(state, (before, name) => Passed(
+            before, name, wait.Ddls, OriginOf(name)?.Statements ?? normal, at,
+            isExecutor: name == wait.Table && !executed.IsEmpty));
         KeyValuePair<TableName, SyncTable>[] passed =
         [
             .. from name in names
@@ -280,8 +289,8 @@ internal sealed partial class SyncCore
             Tables = state.Tables.SetItem(wait.Table, table with
             {
                 Applied = table.Applied > state.Cursor ? table.Applied : state.Cursor,
-                Park = new SyncPark($"waits at \"{string.Join("; ", wait.Ddls)}\" until another shard of {wait.Target} "
-                    + "has done the same"),
+                Park = new SyncPark($"waits at \"{string.Join("; ", wait.Ddls)}\" until the other shards of "
+                    + $"{wait.Target} have done the same"),
             }),
         };
         return new SyncStep(Parks.HoldWith(parked, wait.Table, state.Asked, state.Cursor));

@@ -183,6 +183,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
     /// <summary>Of a shard in optimistic mode: those that its target has not followed; null for none.</summary>
     public ImmutableArray<Narrowing>? Narrowings { get; init; }
 
+    /// <inheritdoc cref="ShardTableRecord.Conversions"/>
+    public ImmutableArray<ColumnConversion>? Conversions { get; init; }
+
     /// <summary>Whether its target did not exist before the task copied it.</summary>
     public bool IsOwn { get; init; }
 

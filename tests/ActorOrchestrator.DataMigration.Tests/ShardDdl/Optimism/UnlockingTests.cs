@@ -122,6 +122,18 @@ public sealed class UnlockingTests
     }
 
     [Fact]
+    public void Forcing_another_type_says_that_the_values_of_other_shards_are_converted()
+    {
+        var world = new OptimistWorld(2, "c DECIMAL(10,4)");
+        world.Alter("t1", "MODIFY c DECIMAL(10,2)");
+        world.Settle();
+
+        var forced = Assert.IsType<Ruling.Accept>(world.Ask(new MigrationCommand.Unlock(Lock) { Execute = true }));
+
+        Assert.StartsWith("The target also converts the values", forced.Notes[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Forcing_a_column_that_was_dropped_and_added_again_says_that_the_old_values_stay()
     {
         var world = new OptimistWorld(2, "c INT");

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Tests.Workers.Changes;
 using ActorOrchestrator.DataMigration.Workers.Merging;
+using ActorOrchestrator.MySql;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.Merging;
 
@@ -60,6 +61,23 @@ public sealed class NarrowingTests
 
         log.Run("ALTER TABLE t1 DROP b");
         Assert.Empty(MergeWarnings.Of(log.State, log.Config));
+    }
+
+    [Theory]
+    [InlineData(ServerFlavor.MySql, "DATETIME(6)", false)]
+    [InlineData(ServerFlavor.MariaDb, "DATETIME(6)", true)]
+    [InlineData(ServerFlavor.MySql, "DATETIME(1)", false)]
+    public void Rounding_once_in_the_target_does_not_repeat_rounding_twice(
+        ServerFlavor flavor, string between, bool isRepeated)
+    {
+        ServerLog log = LogOf("DATETIME(6)");
+        log.Session = log.Session with { Flavor = flavor };
+
+        log.Run("ALTER TABLE t1 MODIFY a DATETIME(1)", $"ALTER TABLE t1 MODIFY a {between}", Rounding);
+
+        var target = TableSchema.Parse("CREATE TABLE t (id INT PRIMARY KEY, a DATETIME)");
+        ImmutableArray<Narrowing> narrowings = log.State.Tables[new("up", "t1")].Narrowings!.Value;
+        Assert.Equal(isRepeated, narrowings.All(one => one.HasReached(target)));
     }
 
     private static ServerLog LogOf(string type, TextModes modes = TextModes.StrictTransTables)
