@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 
 namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 
@@ -8,6 +9,30 @@ namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 /// </summary>
 public sealed class OptimistComponentTests
 {
+    [Fact]
+    public void A_lock_is_changing_while_a_table_is_published_with_a_column_that_the_target_has_renamed()
+    {
+        var world = new OptimistWorld(2, "a INT");
+        world.Rename("t1");
+        world.Settle();
+        world.Rename("t2");
+
+        for (int round = 0; round < 20; round++)
+        {
+            world.Master();
+            world.Work(round < 10 ? "s2" : "s1");
+
+            // A shard that joined now with that column would add it to the target again.
+            bool isOutdated = world.Downstream.Column("a") is null
+                && world.Snapshot.All(OptimistWorld.Keys.ShardTables)
+                    .Any(table => table.Value.Schema.Contains("`a`", StringComparison.Ordinal));
+            var locks = new LockReader(OptimistWorld.Keys, world.Snapshot, new SchemaShelf()).Read();
+            Assert.True(!isOutdated || locks.Any(reading => reading.IsChanging), string.Join(", ", world.Told));
+        }
+
+        Assert.Equal((true, 0), (world.IsAtEnd, world.Left));
+    }
+
     [Fact]
     public void A37_The_last_one_renames_and_the_others_read_again()
     {
