@@ -28,6 +28,9 @@ internal readonly record struct DdlTrail(string? Text)
         return Count(key) > other.Count(key);
     }
 
+    /// <param name="columns">A <see cref="ShardForms.ColumnsOf"/>.</param>
+    public bool BeginsAt(string columns) => Text?.StartsWith(columns, StringComparison.Ordinal) is true;
+
     /// <summary>What this shard has passed since it was where another one is now.</summary>
     /// <param name="columns">The other's <see cref="ShardForms.ColumnsOf"/>.</param>
     public Lead LeadOver(DdlTrail other, string columns)

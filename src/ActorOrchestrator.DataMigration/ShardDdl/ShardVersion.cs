@@ -32,7 +32,7 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
             return false;
         }
 
-        if (ShardDdls.HaveRenamedIn(Schema, ddls, waiter.Schema))
+        if (ShardDdls.HaveRenamedIn(Schema, ddls, waiter.Schema) || HasReturnedFrom(waiter, ddls, mode))
         {
             return true;
         }
@@ -50,4 +50,16 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
     /// <summary>Whether this shard is at a definition that another one has left.</summary>
     public bool IsBehind(ShardVersion other) =>
         other.Trail.LeadOver(Trail, ShardForms.ColumnsOf(Schema)) is not Lead.None;
+
+    /// <summary>Whether this shard began the task with the columns that the DDLs lead to, and has since returned to
+    /// the waiter's. In pessimistic mode all members have the same columns.</summary>
+    private bool HasReturnedFrom(ShardVersion waiter, ImmutableArray<string> ddls, ShardMode mode)
+    {
+        string before = ShardForms.ColumnsOf(waiter.Schema);
+        string after = ShardForms.ColumnsOf(
+            ddls.Aggregate(waiter.Schema, (schema, ddl) => ShardDdls.Read(ddl)?.Try(schema).Schema ?? schema));
+        bool isLevel = mode is ShardMode.Pessimistic || before.Is(ShardForms.ColumnsOf(Schema));
+        return isLevel && !after.Is(before) && Trail.BeginsAt(after)
+            && Trail.LeadOver(waiter.Trail, after) is not Lead.None;
+    }
 }

@@ -1,0 +1,28 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.ShardDdl;
+
+namespace ActorOrchestrator.DataMigration.Tests.ShardDdl;
+
+/// <summary>
+/// Goal: a shard does not wait for one that passed its statement before the task began, and has undone it since.
+/// Method: definitions and trails.
+/// </summary>
+public sealed class ShardVersionTests
+{
+    private const string Add = "ALTER TABLE `db`.`t` ADD COLUMN `d` INT NOT NULL";
+
+    [Theory]
+    [InlineData(ShardMode.Pessimistic)]
+    [InlineData(ShardMode.Optimistic)]
+    public void A_shard_that_began_with_a_column_and_has_dropped_it_is_past_a_new_table_that_adds_it(ShardMode mode)
+    {
+        var narrow = TableSchema.Parse("CREATE TABLE t (id INT PRIMARY KEY)");
+        TableSchema wide = ShardDdls.Read(Add)!.Apply(narrow)!;
+        var old = new ShardVersion(narrow, new DdlTrail(null).After(wide, ["ALTER TABLE `db`.`t` DROP COLUMN `d`"]));
+        var created = new ShardVersion(narrow, new DdlTrail(null));
+
+        Assert.True(old.HasPassed(created, [Add], mode));
+        Assert.False(old.HasPassed(old, [Add], mode));
+        Assert.False(old.HasPassed(created, ["ALTER TABLE `db`.`t` ADD COLUMN `e` INT NOT NULL"], mode));
+    }
+}
