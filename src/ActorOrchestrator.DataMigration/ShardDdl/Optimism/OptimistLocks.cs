@@ -80,8 +80,15 @@ internal static class OptimistLocks
     private static LockView Whole(LockView common, LockReading reading, MigrationOptions options)
     {
         ImmutableArray<ShardTableId> pending = reading.Pending;
+
+        // A redirected table cannot proceed before the one that executes the DDL.
         ShardTableId[] acting =
-            [.. reading.Lock.Operations.Where(told => !told.Value.IsCarriedOut).Select(told => told.Key)];
+        [
+            .. from told in reading.Lock.Operations
+               where !told.Value.IsCarriedOut
+               orderby told.Value.Stage is ConflictStage.Resolved, told.Value.Executor is not ""
+               select told.Key,
+        ];
         string reason =
             reading.Flaw.Length > 0 ? $"It cannot be evaluated: {reading.Flaw}"
             : reading.Task.IsUnreadable ? "A value of the task cannot be read; `ao quarantine list` names it."

@@ -118,6 +118,21 @@ public sealed class MembershipTests
     }
 
     [Fact]
+    public void A_lock_names_the_table_that_has_to_execute_and_not_those_that_wait_for_it()
+    {
+        var world = new OptimistWorld(2, "a INT");
+        world.Rename("t1");
+        world.Settle();
+        world.Rename("t2");
+        world.Work("s2", 3);
+
+        world.Master();
+        world.Work("s1", 3);
+
+        Assert.StartsWith("s2-`up`.`t2` has not carried", Assert.Single(world.Views).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Who_does_not_require_all_tables_gets_an_answer_at_once()
     {
         var world = new OptimistWorld(2) { Options = new MigrationOptions { RequireAllTables = false } };
