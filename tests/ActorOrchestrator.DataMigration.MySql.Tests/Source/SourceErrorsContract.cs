@@ -158,9 +158,10 @@ public sealed class SourceErrorsContract(SourceServers servers)
         await subtask.UseAccountAsync("ALL");
         var once = new Lazy<Task>(async () =>
         {
+            // The account also has short connections, which can be just ending.
             const string Reader = "ID IN (SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX)";
             string sql = $"SELECT MAX(ID) FROM information_schema.PROCESSLIST WHERE USER = '{subtask.Name}' "
-                + $"AND {(isCopying ? Reader : "COMMAND <> 'Sleep'")}";
+                + $"AND {(isCopying ? Reader : "COMMAND LIKE 'Binlog Dump%'")}";
             await subtask.WriteAsync($"KILL {await servers.Upstream.ScalarAsync(sql)}; INSERT t VALUES (2)");
         });
 
@@ -170,6 +171,10 @@ public sealed class SourceErrorsContract(SourceServers servers)
         }
         else
         {
+            await subtask.CatchUpAsync();
+
+            // When a logged row has arrived, the server certainly lists the connection that sends the log.
+            await subtask.WriteAsync("INSERT z VALUES (1)");
             await subtask.CatchUpAsync();
             await once.Value;
         }
