@@ -51,7 +51,7 @@ internal sealed record ShardTableRecord(TableName Target, string Schema) : Store
     public bool IsNew { get; init; }
 }
 
-/// <summary>The last change of a shard's column whose result depends on the session.</summary>
+/// <summary>A change of a shard's column whose result depends on the session.</summary>
 /// <param name="Column">Its present name.</param>
 /// <param name="Type">The type that it has led to.</param>
 /// <param name="Rules">The settings that mattered, such as <c>time zone +02:00</c>.</param>

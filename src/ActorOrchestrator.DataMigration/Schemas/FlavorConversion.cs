@@ -21,8 +21,7 @@ internal static class FlavorConversion
             }
 
             string name = Quoted.Write(old.Spelled);
-            if (!shortensAlike && old.Type.IsTime && (column.Type.IsTime || column.Type.Name is "DATE")
-                && column.Type.Decimals < old.Type.Decimals)
+            if (!shortensAlike && DropsDigits(old.Type, column.Type))
             {
                 string unit = $"1{new string('0', 6 - column.Type.Decimals)}";
                 yield return Check(
@@ -42,6 +41,9 @@ internal static class FlavorConversion
             }
         }
     }
+
+    public static bool DropsDigits(ColumnType from, ColumnType to) =>
+        from.IsTime && (to.IsTime || to.Name is "DATE") && to.Decimals < from.Decimals;
 
     private static ConversionCheck Check(DdlStep step, string condition, string what) => new(
         $"SELECT 1 FROM {step.Target} WHERE {condition} LIMIT 1",

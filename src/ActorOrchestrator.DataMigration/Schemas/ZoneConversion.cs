@@ -73,7 +73,7 @@ internal static class ZoneConversion
         }
     }
 
-    private static bool Converts(ColumnSchema old, ColumnSchema column) =>
+    public static bool Converts(ColumnSchema old, ColumnSchema column) =>
         (old.Type.Name is "TIMESTAMP") != (column.Type.Name is "TIMESTAMP");
 
     /// <summary>Servers rewrite expressions, so one that is there already counts as the operator's work.</summary>

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.Workers.Changes;
 
@@ -25,39 +26,40 @@ internal static class ShardConversions
                 continue;
             }
 
+            // A later conversion does not make values equal that an earlier one has made different.
+            all.AddRange(known.Where(one => one.Column.Is(former)).Select(one => one with { Column = name }));
             string rules = string.Join(", ", RulesOf(before.Column(former)!, column, session, isExecutor));
-            if (rules is "")
-            {
-                all.AddRange(known.Where(one => one.Column.Is(former)).Select(one => one with { Column = name }));
-            }
-            else
+            if (rules is not "")
             {
                 all.Add(new(name, $"{column.Type}", rules, isExecutor));
             }
         }
 
-        return all is [] ? null : [.. all];
+        return all is [] ? null : [.. all.Distinct()];
     }
 
     /// <summary>The conversions of one shard that the target has made by the rules of another.</summary>
     public static IEnumerable<ColumnConversion> Differing(
         IEnumerable<ColumnConversion> own, IEnumerable<ColumnConversion> ofAllShards) =>
-        own.Where(mine => ofAllShards.Any(other =>
-            other.IsExecuted && other.Column.Is(mine.Column) && other.Type.Is(mine.Type)
-            && !other.Rules.Is(mine.Rules)));
+        from alike in own.GroupBy(mine => (mine.Column, mine.Type))
+        let executed = ofAllShards.Where(other => other.IsExecuted && (other.Column, other.Type) == alike.Key)
+            .Select(other => other.Rules).ToHashSet(StringComparer.Ordinal)
+        where executed.Count > 0 && !executed.SetEquals(alike.Select(mine => mine.Rules))
+        from mine in alike.DistinctBy(mine => mine.Rules, StringComparer.Ordinal)
+        select mine;
 
     private static IEnumerable<string> RulesOf(
         ColumnSchema before, ColumnSchema after, DdlSession session, bool isExecutor)
     {
         (ColumnType from, ColumnType to) = (before.Type, after.Type);
-        if (from.IsTime && (to.IsTime || to.Name is "DATE") && to.Decimals < from.Decimals)
+        if (FlavorConversion.DropsDigits(from, to))
         {
             // Rounding in two steps can give another result than in one.
             yield return session.TruncatesFractions is true ? "truncating" : $"rounding {from}";
         }
 
         // The binlog has no zone if the statement has converted no value. The target then uses UTC.
-        if ((from.Name is "TIMESTAMP") != (to.Name is "TIMESTAMP") && (isExecutor || session.TimeZone is not ""))
+        if (ZoneConversion.Converts(before, after) && (isExecutor || session.TimeZone is not ""))
         {
             yield return $"time zone {(session.TimeZone is "" or "UTC" ? "+00:00" : session.TimeZone)}";
         }

@@ -44,13 +44,42 @@ public sealed class ConversionTests
             Convert("DATETIME(6)", "DATETIME", session, isExecutor: false),
             Convert("DATETIME(1)", "DATETIME", session, isExecutor: true)));
 
+    [Theory]
+    [InlineData("east utc utc utc", "west utc utc utc", true)]
+    [InlineData("utc utc utc utc", "west utc utc utc", true)]
+    [InlineData("east utc utc utc", "utc utc utc utc", true)]
+    [InlineData("east utc utc utc", "east utc utc utc", false)]
+    public void Later_conversions_of_a_column_do_not_hide_an_earlier_difference(
+        string own, string executor, bool isNamed)
+    {
+        string[] types = ["DATETIME(6)", "TIMESTAMP(6) NULL", "TIMESTAMP NULL", "DATETIME(6)", "TIMESTAMP(6) NULL"];
+        ImmutableArray<ColumnConversion>? ofShard = null;
+        ImmutableArray<ColumnConversion>? ofExecutor = null;
+        for (var step = 0; step < types.Length - 1; step++)
+        {
+            ofShard = Convert(types[step], types[step + 1], own.Split(' ')[step], isExecutor: false, ofShard);
+            ofExecutor = Convert(types[step], types[step + 1], executor.Split(' ')[step], true, ofExecutor);
+
+            Assert.Equal(isNamed, Differs(ofShard, ofExecutor));
+        }
+    }
+
+    [Fact]
+    public void A_repeated_conversion_is_remembered_once()
+    {
+        ImmutableArray<ColumnConversion>? first = Convert("DATETIME(6)", "DATETIME", "mysql", isExecutor: false);
+
+        Assert.Single(Convert("DATETIME(6)", "DATETIME", "mysql", isExecutor: false, first)!.Value);
+    }
+
     private static bool Differs(ImmutableArray<ColumnConversion>? own, ImmutableArray<ColumnConversion>? others) =>
         ShardConversions.Differing(own ?? [], others ?? []).Any();
 
-    private static ImmutableArray<ColumnConversion>? Convert(string from, string to, string session, bool isExecutor)
+    private static ImmutableArray<ColumnConversion>? Convert(
+        string from, string to, string session, bool isExecutor, ImmutableArray<ColumnConversion>? known = null)
     {
         var before = TableSchema.Parse($"CREATE TABLE t (id INT PRIMARY KEY, a {from}, KEY (a))");
         var statement = new WrittenDdl($"ALTER TABLE t MODIFY a {to}", "up", Sessions[session]);
-        return ShardConversions.After([], before, Alteration.Of([statement], before), isExecutor);
+        return ShardConversions.After(known ?? [], before, Alteration.Of([statement], before), isExecutor);
     }
 }
