@@ -65,7 +65,9 @@ internal sealed partial class Prometheus : IAsyncDisposable
         Assert.NotEmpty(queries);
         foreach (string query in queries)
         {
-            Assert.True(await HasHadAsync(query.Replace("$__rate_interval", "1m", StringComparison.Ordinal)), query);
+            // A rate needs two samples, and a counter may have appeared just now.
+            await RealTime.UntilAsync(
+                () => HasHadAsync(query.Replace("$__rate_interval", "1m", StringComparison.Ordinal)), what: query);
         }
     }
 
