@@ -13,7 +13,7 @@ public sealed class MySqlSourceTests(SourceServers servers)
     [Fact]
     public async Task All_common_types_go_from_mariadb_to_mysql_and_back()
     {
-        await using LocalServer mariaDb = await LocalServer.StartAsync(ServerKind.MariaDb, TimeProvider.System, []);
+        await using LocalServer mariaDb = await TestServers.StartMariaDbAsync();
         await using Subtask forth = await Subtask.OnAsync(mariaDb, servers.Target, CommonTypes.Create);
         await using Subtask back = await Subtask.OnAsync(servers.Upstream, mariaDb, CommonTypes.Create);
 

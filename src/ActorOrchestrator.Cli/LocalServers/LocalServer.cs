@@ -21,15 +21,15 @@ internal sealed class LocalServer : IAsyncDisposable
     private readonly string[] _flags;
     private GuardedProcess? _process;
 
-    private LocalServer(ServerProgram program, TimeProvider time, string[] flags) =>
-        (_program, _time, _flags) = (program, time, flags);
+    private LocalServer(ServerProgram program, TimeProvider time, string[] flags, int port) =>
+        (_program, _time, _flags, Port) = (program, time, flags, port);
 
     public ServerKind Kind => _program.Kind;
 
     public string Host { get; } = "127.0.0.1";
 
     /// <summary>The TCP port, which is also the default <c>server_id</c>.</summary>
-    public int Port { get; } = FreePort();
+    public int Port { get; }
 
     /// <summary>A user with all privileges.</summary>
     public string User { get; } = "root";
@@ -60,15 +60,15 @@ internal sealed class LocalServer : IAsyncDisposable
             kind is ServerKind.MariaDb
                 ? "MariaDB is not installed: run sudo apt-get install mariadb-server."
                 : "MySQL is not installed: install micromamba, then run ./build.sh install.");
-        return await StartAsync(program, time, flags, cancellation);
+        return await StartAsync(program, time, flags, FreePort(), cancellation);
     }
 
-    /// <summary>The same for a certain release.</summary>
+    /// <summary>The same for a certain release, on a port that the caller has reserved.</summary>
     /// <exception cref="InvalidOperationException">It does not start.</exception>
     public static async Task<LocalServer> StartAsync(
-        ServerProgram program, TimeProvider time, string[] flags, CancellationToken cancellation = default)
+        ServerProgram program, TimeProvider time, string[] flags, int port, CancellationToken cancellation = default)
     {
-        var server = new LocalServer(program, time, flags);
+        var server = new LocalServer(program, time, flags, port);
         try
         {
             await server.CreateFilesAsync(cancellation);

@@ -55,7 +55,7 @@ public sealed class BootstrapTests : Scene
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         WebApplication web = builder.Build();
-        web.Urls.Add($"http://127.0.0.1:{StablePort.Take()}");
+        web.Urls.Add($"http://127.0.0.1:{FreePorts.Take(1)[0]}");
         return web;
     }
 

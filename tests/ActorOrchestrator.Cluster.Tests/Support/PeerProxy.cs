@@ -17,7 +17,7 @@ internal sealed class PeerProxy : IAsyncDisposable
     public PeerProxy(int nodes)
     {
         // Below the ports that the system hands to clients: one of them could take ours during a restart.
-        Ports = [.. Enumerable.Range(0, nodes).Select(_ => StablePort.Take())];
+        Ports = FreePorts.Take(nodes);
         _listeners = [.. Enumerable.Range(0, nodes).Select(Listen)];
         _flows = new ProxyFlow[nodes, nodes];
         for (int pair = 0; pair < nodes * nodes; pair++)
@@ -140,29 +140,5 @@ internal sealed class PeerProxy : IAsyncDisposable
         }
 
         throw new SocketException((int)SocketError.ConnectionAborted);
-    }
-}
-
-/// <summary>Ports at which a node can be started again.</summary>
-internal static class StablePort
-{
-    private static int _last = 12_000 + (Environment.ProcessId % 190 * 100);
-
-    public static int Take()
-    {
-        while (true)
-        {
-            int port = Interlocked.Increment(ref _last);
-            using var listener = new TcpListener(IPAddress.Loopback, port);
-            try
-            {
-                listener.Start();
-                return port;
-            }
-            catch (SocketException) when (port < 32_000)
-            {
-                // In use: try the next one.
-            }
-        }
     }
 }

@@ -9,5 +9,8 @@ internal static class Databases
         ServerProgram.Find(kind) ?? throw Prerequisites.Missing($"{kind}");
 
     public static Task<LocalServer> StartAsync(ServerKind kind, params string[] flags) =>
-        LocalServer.StartAsync(Require(kind), RealTime.Clock, flags);
+        StartAsync(Require(kind), flags);
+
+    public static Task<LocalServer> StartAsync(ServerProgram program, params string[] flags) =>
+        LocalServer.StartAsync(program, RealTime.Clock, flags, FreePorts.Take(1)[0]);
 }

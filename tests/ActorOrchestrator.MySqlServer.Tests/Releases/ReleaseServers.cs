@@ -19,8 +19,7 @@ public sealed class ReleaseServers : IAsyncLifetime
 
     public Task InitializeAsync() => Task.WhenAll(
         Task.Run(async () => _servers["target"] = await TestServers.StartAsync()),
-        Task.Run(async () => _servers["MariaDB"] =
-            await LocalServer.StartAsync(ServerKind.MariaDb, TimeProvider.System, [])),
+        Task.Run(async () => _servers["MariaDB"] = await TestServers.StartMariaDbAsync()),
         Task.Run(async () => _servers["5.7"] = await TestServers.StartReleaseAsync("5.7")),
         Task.Run(async () => _servers["8.0.20"] = await TestServers.StartReleaseAsync("8.0.20", FeedServer.Full)),
         Task.Run(async () => _servers["9"] = await TestServers.StartReleaseAsync("9", FeedServer.Full)));

@@ -19,16 +19,21 @@ internal static class TestServers
 
     public static bool IsMariaDb => Kind is ServerKind.MariaDb;
 
-    public static Task<LocalServer> StartAsync(params string[] flags) =>
-        LocalServer.StartAsync(Find(Kind, release: null), TimeProvider.System, flags);
+    public static Task<LocalServer> StartAsync(params string[] flags) => StartAsync(Find(Kind, release: null), flags);
+
+    /// <summary>Starts a MariaDB in any test project.</summary>
+    public static Task<LocalServer> StartMariaDbAsync() => StartAsync(Find(ServerKind.MariaDb, release: null), []);
 
     /// <summary>Starts one whose zone SYSTEM is that of New York, with summer time.</summary>
-    public static Task<LocalServer> StartInNewYorkAsync(params string[] flags) => LocalServer.StartAsync(
-        Find(Kind, release: null) with { SystemZone = "EST5EDT,M3.2.0,M11.1.0" }, TimeProvider.System, flags);
+    public static Task<LocalServer> StartInNewYorkAsync(params string[] flags) =>
+        StartAsync(Find(Kind, release: null) with { SystemZone = "EST5EDT,M3.2.0,M11.1.0" }, flags);
 
     /// <summary>Starts a MySQL of <c>NeedsMySqlReleases</c>: <c>5.7</c>, <c>8.0.20</c> or <c>9</c>.</summary>
     public static Task<LocalServer> StartReleaseAsync(string release, params string[] flags) =>
-        LocalServer.StartAsync(Find(ServerKind.MySql, release), TimeProvider.System, flags);
+        StartAsync(Find(ServerKind.MySql, release), flags);
+
+    private static Task<LocalServer> StartAsync(ServerProgram program, string[] flags) =>
+        LocalServer.StartAsync(program, TimeProvider.System, flags, FreePorts.Take(1)[0]);
 
     private static ServerProgram Find(ServerKind kind, string? release) => ServerProgram.Find(kind, release)
         ?? throw Prerequisites.Missing($"{kind} {release}".TrimEnd());

@@ -31,7 +31,7 @@ public sealed partial class RollbackTests
     public async Task The_dry_run_names_what_would_stop_a_rollback_to_an_older_release()
     {
         ServerProgram old = ServerProgram.Find(ServerKind.MySql, "5.7") ?? throw Prerequisites.Missing("MySQL 5.7");
-        await using LocalServer source = await LocalServer.StartAsync(old, RealTime.Clock, flags: []);
+        await using LocalServer source = await Databases.StartAsync(old);
         await using LocalServer target = await Databases.StartAsync(ServerKind.MySql);
         await source.ExecuteAsync($"{Schema}; SET GLOBAL super_read_only = ON");
         await target.ExecuteAsync($"""
