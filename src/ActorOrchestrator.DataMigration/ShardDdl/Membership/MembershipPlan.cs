@@ -187,8 +187,10 @@ internal sealed class MembershipPlan(MasterTick tick, string task, TaskRecord re
             return PessimistLocks.Find(id) is { IsSynced: true } or { Execution: not null };
         }
 
+        // The optimist decides from the same snapshot, and so without the table that would be admitted now.
         _optimistLocks ??= new LockReader(tick.Keys, tick.Snapshot, schemas).Read();
-        return _optimistLocks.Value.Any(reading => reading.Lock.Id == id && reading.IsChanging);
+        return _optimistLocks.Value.Any(reading => reading.Lock.Id == id
+            && (reading.IsChanging || !ReferenceEquals(Judgement.Of(reading, schemas), reading.Lock)));
     }
 
     private ShardVersion? VersionOf(Shard shard) =>

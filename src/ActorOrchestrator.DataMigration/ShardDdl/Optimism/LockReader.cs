@@ -51,6 +51,7 @@ internal sealed class LockReader(DmKeys keys, Snapshot snapshot, SchemaShelf sch
                         entry => entry.Key, entry => entry.Value.Value, TableOrder.Instance),
                     Dropped = dropped,
                     TrailOf = table => new DdlTrail(snapshot.ValueOf(keys.ShardTables, table)?.Trail),
+                    IsJoining = table => snapshot.ValueOf(keys.ShardTables, table) is { IsOutside: true },
                 },
             };
         }

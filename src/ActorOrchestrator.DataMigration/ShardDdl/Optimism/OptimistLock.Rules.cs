@@ -29,7 +29,7 @@ internal sealed partial record OptimistLock
         ];
         return
         [
-            .. Tables.Where(other => other.Key != table && changed.Contains(other.Value.Schema))
+            .. Tables.Where(other => other.Key != table && changed.Contains(other.Value.Schema) && !IsJoining(other.Key))
                 .Select(other => other.Key),
         ];
     }

@@ -23,6 +23,10 @@ internal sealed partial record OptimistLock(LockId Id)
     /// <summary>What each table has published.</summary>
     public Func<ShardTableId, DdlTrail> TrailOf { get; init; } = static _ => default;
 
+    /// <summary>Whether a table has only been told to join. The target has none of the DDLs that it passes meanwhile.
+    /// </summary>
+    public Func<ShardTableId, bool> IsJoining { get; init; } = static _ => false;
+
     /// <summary>What the downstream table becomes when all have what they want.</summary>
     public SchemaJoin Joined => SchemaLattice.Join(Wanted());
 

@@ -132,6 +132,40 @@ public sealed class MembershipTests
         Assert.StartsWith("s2-`up`.`t2` has not carried", Assert.Single(world.Views).Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, true)]
+    public void A_table_is_not_admitted_while_the_lock_is_about_to_rename_its_column(int tables, bool isAdmitted)
+    {
+        var world = new OptimistWorld(tables, "a INT");
+        world.Rename("t1");
+        world.Settle();
+        world.PutOutside("t2", "a INT");
+
+        world.Admit();
+
+        Assert.Equal(isAdmitted, world.Snapshot.All(OptimistWorld.Keys.Memberships).Any());
+    }
+
+    [Fact]
+    public void A_rename_that_an_admitted_table_has_passed_outside_is_still_executed()
+    {
+        var world = new OptimistWorld(2, "a INT");
+        world.Settle();
+        world.PutOutside("t2", "a INT");
+        world.Admit();
+        Assert.Single(world.Snapshot.All(OptimistWorld.Keys.Memberships));
+
+        // Its source publishes the table before the ticket that outdates the order.
+        world.PutOutside("t2", "b INT");
+        world.Rename("t1");
+        world.Work("s1", 3);
+        world.Master();
+        world.Work("s1", 3);
+
+        Assert.Equal(OptimistWorld.Schema("b INT"), world.Downstream);
+    }
+
     [Fact]
     public void Who_does_not_require_all_tables_gets_an_answer_at_once()
     {

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.ShardDdl;
+using ActorOrchestrator.DataMigration.ShardDdl.Membership;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.Testing;
@@ -111,6 +112,18 @@ internal sealed class OptimistWorld : IReactor
     public void ChangeLeader() => _master = new OptimistComponent();
 
     public TickReport Master() => Run((snapshot, context) => _master.Reconcile(TickOf(snapshot, context)).Groups);
+
+    /// <summary>Lets the master admit tables, which it decides beside its locks and from the same snapshot.</summary>
+    public void Admit() =>
+        Run((snapshot, context) => new MembershipComponent().Reconcile(TickOf(snapshot, context)).Groups);
+
+    /// <summary>Publishes the only table of a source as one that is outside.</summary>
+    public void PutOutside(string table, string columns)
+    {
+        var record = new ShardTableRecord(Target, Schema(columns).ToSql(Target.Table)) { IsOutside = true };
+        Tester.Put(Keys.ShardTables, Id(table), record);
+        Tester.Put(Keys.ShardSources, Id(table).Shard, new ShardSourceRecord(1) { Ticket = 1, Outsiders = 1 });
+    }
 
     public Ruling? Ask(MigrationCommand command)
     {
