@@ -32,7 +32,7 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
             return false;
         }
 
-        if (ShardDdls.HaveRenamedIn(Schema, ddls, waiter.Schema) || HasReturnedFrom(waiter, ddls, mode))
+        if (ShardDdls.HaveRenamedIn(Schema, ddls, waiter.Schema) || HasBegunAfter(waiter, ddls))
         {
             return true;
         }
@@ -51,15 +51,13 @@ internal sealed record ShardVersion(TableSchema Schema, DdlTrail Trail)
     public bool IsBehind(ShardVersion other) =>
         other.Trail.LeadOver(Trail, ShardForms.ColumnsOf(Schema)) is not Lead.None;
 
-    /// <summary>Whether this shard began the task with the columns that the DDLs lead to, and has since returned to
-    /// the waiter's. In pessimistic mode all members have the same columns.</summary>
-    private bool HasReturnedFrom(ShardVersion waiter, ImmutableArray<string> ddls, ShardMode mode)
+    /// <summary>Whether this shard began the task with the columns that the DDLs lead to, and has changed them since,
+    /// so that its definition no longer shows it.</summary>
+    private bool HasBegunAfter(ShardVersion waiter, ImmutableArray<string> ddls)
     {
         string before = ShardForms.ColumnsOf(waiter.Schema);
         string after = ShardForms.ColumnsOf(
             ddls.Aggregate(waiter.Schema, (schema, ddl) => ShardDdls.Read(ddl)?.Try(schema).Schema ?? schema));
-        bool isLevel = mode is ShardMode.Pessimistic || before.Is(ShardForms.ColumnsOf(Schema));
-        return isLevel && !after.Is(before) && Trail.BeginsAt(after)
-            && Trail.LeadOver(waiter.Trail, after) is not Lead.None;
+        return !after.Is(before) && Trail.BeginsAt(after) && Trail.LeadOver(waiter.Trail, after) is not Lead.None;
     }
 }
