@@ -1,4 +1,6 @@
+using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 
@@ -203,6 +205,66 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
+    public Task A_key_that_a_former_shard_has_left_under_a_needed_name_is_removed_by_a_copy() =>
+        RunAsync("shard-mode: optimistic", $"{Table}; CREATE TABLE u LIKE t; INSERT u VALUES (#, #)", async cluster =>
+        {
+            static string Child(string parent, int shard) =>
+                "CREATE TABLE c (id INT PRIMARY KEY, p INT, CONSTRAINT owner FOREIGN KEY (p) "
+                + $"REFERENCES {parent} (id) ON DELETE CASCADE); INSERT c VALUES ({shard}, {shard})";
+
+            await cluster.RunAsync(0, $"{Child("u", 0)}; DROP TABLE c");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(1, Child("t", 1));
+
+            await RealTime.UntilAsync(cluster.TryRepairAsync);
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            Assert.Equal("1", await IdsAsync(cluster, "c"));
+        });
+
+    [Fact]
+    public Task The_name_of_a_key_is_freed_although_another_statement_has_locked_its_table() => RunAsync(
+        "shard-mode: optimistic",
+        $"{Table}; CREATE TABLE c (id INT PRIMARY KEY, p INT, CONSTRAINT owner FOREIGN KEY (p) REFERENCES t (id) "
+        + "ON DELETE CASCADE); INSERT c VALUES (#, #)",
+        async cluster =>
+        {
+            // The rename locks c, and then waits for the reader of z.
+            string use = $"USE {cluster.Name};";
+            await using MySqlConnection reader = await servers.Target.OpenAsync();
+            await reader.RunAsync($"{use} CREATE TABLE z (id INT); BEGIN; DO (SELECT COUNT(*) FROM z)", default);
+            Task rename = servers.Target.ExecuteAsync($"{use} RENAME TABLE c TO e, e TO c, z TO zz");
+            await UntilTargetHasAsync("INFO LIKE '%RENAME TABLE c%' AND STATE LIKE '%metadata lock'");
+
+            await cluster.RunAsync(0, "RENAME TABLE c TO d");
+            await UntilTargetHasAsync($"INFO LIKE 'DO SLEEP%' OR INFO LIKE '%`{cluster.Name}`.%'");
+            await reader.RunAsync("COMMIT", default);
+            await rename;
+
+            await CatchUpAsync(cluster);
+            Assert.Equal("0", await IdsAsync(cluster, "d"));
+        });
+
+    [Fact]
+    public Task A_new_table_does_not_wait_for_a_shard_that_has_since_renamed_its_next_column_and_reused_the_name() =>
+        MergeCluster.RunAsync(servers, ["a", "b"], async cluster =>
+        {
+            const string First = "ALTER TABLE t ADD d INT DEFAULT 1";
+            const string Second = "ALTER TABLE t RENAME COLUMN d TO e; ALTER TABLE t ADD d INT DEFAULT 7";
+            await cluster.RunAsync(0, $"{Table.Replace('#', '0')}; {First}");
+            await cluster.StartAsync("shard-mode: optimistic\nauto-recopy: true");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(0, Second);
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(1, Table.Replace('#', '1'));
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(1, $"{First}; {Second}");
+
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
     public Task A_cascade_reaches_only_its_own_shard_when_ids_collide() => RunAsync(
         "shard-mode: pessimistic",
         "CREATE TABLE t (id INT PRIMARY KEY); INSERT t VALUES (1); CREATE TABLE c (id INT PRIMARY KEY, p INT, "
@@ -266,6 +328,9 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.RunAsync(0, release);
             await test(cluster);
         });
+
+    private Task UntilTargetHasAsync(string session) => RealTime.UntilAsync(async () =>
+        await ListAsync($"ID FROM information_schema.PROCESSLIST WHERE ID <> CONNECTION_ID() AND ({session})") != "");
 
     private Task<string> IdsAsync(MergeCluster cluster, string table) => ListAsync($"id FROM {cluster.Name}.{table}");
 

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Sync;
@@ -10,6 +11,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 internal static class ForeignKeyNames
 {
     private const int MaxStem = 50;
+    private const int MaxListings = 100;
+    private const string TableWasSkipped = "1684";
 
     /// <summary>The other tables of tasks that have a name which a target needs.</summary>
     public static async Task<ILookup<TableName, string>> FindTakenAsync(
@@ -20,7 +23,7 @@ internal static class ForeignKeyNames
             + $"CONSTRAINT_SCHEMA={Quoted.Text(target.Schema)} AND TABLE_NAME<>{Quoted.Text(target.Table)} "
             + $"AND CONSTRAINT_NAME IN ({names})";
         List<(TableName Table, string Name)> taken = [];
-        foreach (string[] row in await session.QueryAsync(query, stop).ConfigureAwait(false))
+        foreach (string[] row in await ListAsync(session, query, stop).ConfigureAwait(false))
         {
             TableName table = target with { Table = row[0] };
             string isWritten = $"SELECT 1 FROM {meta.Note} WHERE "
@@ -50,5 +53,28 @@ internal static class ForeignKeyNames
                select $"DROP FOREIGN KEY {Quoted.Write(key.Name)}, ADD {key.In(table.Schema) with { Name = name.To }}",
         ];
         return changes is [] ? null : $"ALTER TABLE {table} {string.Join(", ", changes)}";
+    }
+
+    /// <summary>For a session that holds a lock, MariaDB leaves out the tables that a DDL has locked at that moment.
+    /// </summary>
+    private static async Task<List<string[]>> ListAsync(TargetSession session, string query, CancellationToken stop)
+    {
+        for (int listing = 0; listing < MaxListings; listing++)
+        {
+            List<string[]> rows = await session.QueryAsync(query, stop).ConfigureAwait(false);
+            List<string[]> warnings = await session.QueryAsync("SHOW WARNINGS", stop).ConfigureAwait(false);
+            if (!warnings.Exists(warning => warning[1] is TableWasSkipped))
+            {
+                return rows;
+            }
+
+            await session.ExecuteAsync("DO SLEEP(0.1)", stop).ConfigureAwait(false);
+        }
+
+        throw new RunnerException(
+            "AO-TGT-4706",
+            "Waiting for a DDL on another table of the database. SHOW PROCESSLIST on the target shows its progress; "
+            + "the task then continues by itself.",
+            isPassing: true);
     }
 }

@@ -37,8 +37,8 @@ internal sealed class ForeignKeyDraft
     /// <summary>Adds the keys that the target does not have yet.</summary>
     /// <param name="keys">New keys of the source.</param>
     /// <param name="isNeeded">Whether a missing one is added now.</param>
-    /// <exception cref="DdlException">The target has a key of its own on those columns, with another action.
-    /// </exception>
+    /// <exception cref="DdlException">The target has a key of its own on those columns with another action, or a
+    /// different key of that name.</exception>
     public void Add(ImmutableArray<ForeignKey> keys, Func<ForeignKey, bool> isNeeded)
     {
         // A key that an earlier attempt has added may have been taken for the counterpart of the one that it replaces.
@@ -56,7 +56,7 @@ internal sealed class ForeignKeyDraft
         Pair(keys, (key, other) => key.ActsLike(other));
         foreach (ForeignKey key in keys.Where(key => isNeeded(key) && !_counterparts.ContainsKey(key.Name)))
         {
-            if (_spare.Find(key.Ties) is { } other)
+            if (_spare.Find(spare => key.Ties(spare) || HaveSameName(key, spare)) is { } other)
             {
                 throw new DdlException("AO-DDL-5205", $"the table has {other}, but the source's table has {key}.");
             }
@@ -68,8 +68,10 @@ internal sealed class ForeignKeyDraft
         }
     }
 
-    private static bool IsNamesake(ForeignKey key, ForeignKey other) =>
-        key.Ties(other) && key.Name.Equals(other.Name, StringComparison.OrdinalIgnoreCase);
+    private static bool IsNamesake(ForeignKey key, ForeignKey other) => key.Ties(other) && HaveSameName(key, other);
+
+    private static bool HaveSameName(ForeignKey key, ForeignKey other) =>
+        key.Name.Equals(other.Name, StringComparison.OrdinalIgnoreCase);
 
     private void Pair(ImmutableArray<ForeignKey> keys, Func<ForeignKey, ForeignKey, bool> matches)
     {
