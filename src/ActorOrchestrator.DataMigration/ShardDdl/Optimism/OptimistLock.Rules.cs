@@ -29,8 +29,9 @@ internal sealed partial record OptimistLock
         ];
         return
         [
-            .. Tables.Where(other => other.Key != table && changed.Contains(other.Value.Schema) && !IsJoining(other.Key))
-                .Select(other => other.Key),
+            .. from other in Tables
+               where other.Key != table && changed.Contains(other.Value.Schema) && !IsJoining(other.Key)
+               select other.Key,
         ];
     }
 
