@@ -63,7 +63,8 @@ internal static class PessimistShard
         .FirstOrDefault();
 
     /// <summary>A source can wait in only one lock. If two wait for each other, all follow the newest info. One that
-    /// cannot do so asks again, and so has the newest.</summary>
+    /// cannot do so asks again, and so has the newest. Among infos of one transaction, the last source's counts.
+    /// </summary>
     private static DdlAnswer.Yield? FindDeadlock(WorkerTick work, ShardId shard, RunnerStatus runner, long askedAt)
     {
         DdlWait own = runner.Ddl!;
@@ -71,9 +72,12 @@ internal static class PessimistShard
             .Where(other => other.Key != shard && IsMember(other.Key, own.Target)
                 && IsMember(shard, other.Value.Value.Target)
                 && ExecutionOf(work, shard.Task, other.Value.Value.Target) is null)
-            .Select(other => other.Value).MaxBy(other => other.State.ModRevision);
-        return newest is not null && newest.Value.Target != own.Target
-            && newest.State.ModRevision > Math.Max(askedAt, runner.YieldedAt)
+            .Where(other => other.Value.State.ModRevision > askedAt
+                || (other.Value.State.ModRevision == askedAt
+                    && string.CompareOrdinal(other.Key.Source, shard.Source) > 0))
+            .OrderBy(other => other.Value.State.ModRevision).ThenBy(other => other.Key.Source, StringComparer.Ordinal)
+            .Select(other => other.Value).LastOrDefault();
+        return newest is not null && newest.Value.Target != own.Target && newest.State.ModRevision > runner.YieldedAt
                 ? new DdlAnswer.Yield(own.Position, newest.Value.Target, newest.State.ModRevision)
                 : null;
 
