@@ -152,7 +152,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         IEnumerable<ColumnSchema> added = parts.OfType<AddColumn>().Select(add => add.Definition.Column)
             .Concat(draft.After.Columns)
             .Where(column => draft.After.Column(column.Name) is not null && draft.OriginOf(column.Name) is null);
-        if (hasRows && step.Origin is { IsAlone: true })
+        if (hasRows && step.Origin is { IsAlone: true } or { MeetsRemains: true })
         {
             RequireSameDefaults(draft);
         }
@@ -173,26 +173,35 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
     {
         static bool IsNull(ColumnSchema column) => column is { IsNullable: true, Default: null };
 
+        // Without remains, an operator may have added the column to accept the difference.
+        bool Differs(ColumnSchema there, ColumnSchema added) => IsNull(there) != IsNull(added)
+            || (step.Origin!.MeetsRemains && FillsOtherwise(there, added, draft.After));
+
         IEnumerable<DdlStatement> written = step.Origin!.Statements.SelectMany(one => one.Read());
         IEnumerable<AddColumn> executed =
             written.OfType<AddColumn>().Where(one => step.Sql.Contains(one.ToSql(step.Target), StringComparer.Ordinal));
         foreach (AddColumn add in executed)
         {
-            if (draft.OriginOf(add.Column) is { Generated: null } there
-                && IsNull(there) != IsNull(add.Definition.Column))
+            if (draft.OriginOf(add.Column) is { Generated: null } there && Differs(there, add.Definition.Column))
             {
                 throw new RunnerException(
                     DdlStep.UnloggedValuesCode,
                     $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which "
-                    + $"{step.Target} already has with another default. The rows of this shard would keep that "
-                    + "default. To accept that, run ao dm statement skip <task> -s <source>. For the source's values, "
-                    + "copy the table again: ao task copy <task> <table>.")
+                    + $"{step.Target} already has. The rows of this shard would keep the values that its default has "
+                    + "given them. To accept that, run ao dm statement skip <task> -s <source>. For the source's "
+                    + "values, copy the table again: ao task copy <task> <table>.")
                 {
                     Statement = step.Position,
                 };
             }
         }
     }
+
+    /// <summary>The draft compares the constant defaults that both columns declare.</summary>
+    private bool FillsOtherwise(ColumnSchema there, ColumnSchema added, TableSchema table) =>
+        there.IsUpdateTime || added.IsUpdateTime || IsUnlogged(there, table) || IsUnlogged(added, table)
+        || (added is { Default: null, IsNullable: false } && there.Default is { } has
+            && has != there.StandardDefault());
 
     private RunnerException Unlogged(ColumnSchema column) => new(
         DdlStep.UnloggedValuesCode,

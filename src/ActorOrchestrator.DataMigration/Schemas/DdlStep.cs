@@ -153,6 +153,10 @@ internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsS
     [JsonIgnore]
     public bool IsAlone { get; init; }
 
+    /// <summary>Whether the rows of its shards may have got values in columns that former shards have left.</summary>
+    [JsonIgnore]
+    public bool MeetsRemains { get; init; }
+
     /// <summary>Null unless the target has the table's foreign keys. A shard gets it when its lock has resolved, so it
     /// is never stored.</summary>
     [JsonIgnore]

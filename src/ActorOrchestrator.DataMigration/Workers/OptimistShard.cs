@@ -91,7 +91,7 @@ internal static class OptimistShard
         return operation.Value.Stage switch
         {
             ConflictStage.None or ConflictStage.Unlocked =>
-                [new DdlAnswer.Execute(ddl.Position, operation.Value.Ddls, revision)],
+                [ShardLeads.Execute(work, shard, ddl, operation.Value.Ddls, revision)],
             ConflictStage.SkipAndWaitForRedirect => [new DdlAnswer.Park(ddl.Position, revision)],
 
             // It has only run ahead. The shard that has to follow may need this source to read on.

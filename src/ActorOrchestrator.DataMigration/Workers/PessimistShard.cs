@@ -45,7 +45,7 @@ internal static class PessimistShard
         return operation is not { Value.Done: false } || operation.State.ModRevision < info.State.ModRevision
             ? []
             : operation.Value.Exec
-                ? [new DdlAnswer.Execute(ddl.Position, operation.Value.Ddls, operation.State.ModRevision)]
+                ? [ShardLeads.Execute(work, shard, ddl, operation.Value.Ddls, operation.State.ModRevision)]
                 : [new DdlAnswer.Skip(ddl.Position, operation.State.ModRevision)];
 
         bool WaitsAlike(string source) => source.Is(shard.Source)

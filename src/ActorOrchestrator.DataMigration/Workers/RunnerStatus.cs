@@ -142,7 +142,11 @@ internal abstract record DdlAnswer(string Position)
 {
     /// <summary>Execute these statements downstream, which can be fewer than asked for, and note the operation: both in
     /// one step (W9).</summary>
-    public sealed record Execute(string Position, ImmutableArray<string> Ddls, long Operation) : DdlAnswer(Position);
+    public sealed record Execute(string Position, ImmutableArray<string> Ddls, long Operation) : DdlAnswer(Position)
+    {
+        /// <summary>Whether former shards have left something in the target.</summary>
+        public bool HasRemains { get; init; }
+    }
 
     /// <summary>Others have executed them, or will: only the tracked schemas change.</summary>
     public sealed record Skip(string Position, long Operation) : DdlAnswer(Position);

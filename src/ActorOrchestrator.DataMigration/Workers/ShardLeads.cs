@@ -34,6 +34,15 @@ internal static class ShardLeads
             : null;
     }
 
+    /// <summary>The order to execute, with what the other sources know of the merged table.</summary>
+    public static DdlAnswer.Execute Execute(
+        WorkerTick work, ShardId shard, DdlWait ddl, ImmutableArray<string> ddls, long operation) =>
+        new(ddl.Position, ddls, operation)
+        {
+            HasRemains = work.Snapshot.Entries(work.Keys.ShardSources, shard.Task)
+                .Any(source => source.Value.Value.Remains.Any(left => left.Target == ddl.Target)),
+        };
+
     /// <summary>Whether another shard is still at a definition that the waiting one has left.</summary>
     public static bool IsAnyBehind(WorkerTick work, ShardId shard, RunnerStatus runner) =>
         WaiterOf(runner) is { Trail.Text: not null } waiter

@@ -221,6 +221,26 @@ public sealed class MergeContract(SourceServers servers)
             Assert.Equal("1", await IdsAsync(cluster, "c"));
         });
 
+    [Theory]
+    [InlineData("pessimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
+    [InlineData("optimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
+    [InlineData("pessimistic", "INT DEFAULT 5", "INT")]
+    [InlineData("optimistic", "INT DEFAULT 5", "INT NOT NULL")]
+    public Task A_column_that_a_former_shard_has_left_needs_a_copy_if_it_has_given_rows_other_values(
+        string mode, string left, string added) => RunAsync($"shard-mode: {mode}", Table, async cluster =>
+        {
+            await cluster.RunAsync(0, $"CREATE TABLE n (id INT PRIMARY KEY, b {left}); INSERT n (id) VALUES (1)");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(0, "DROP TABLE n; CREATE TABLE n (id INT PRIMARY KEY); INSERT n VALUES (2)");
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(0, $"ALTER TABLE n ADD b {added}");
+
+            await RealTime.UntilAsync(cluster.TryRepairAsync);
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await cluster.AssertMergedAsync(isLevel: false);
+        });
+
     [Fact]
     public Task The_name_of_a_key_is_freed_although_another_statement_has_locked_its_table() => RunAsync(
         "shard-mode: optimistic",

@@ -32,7 +32,7 @@ internal sealed partial class SyncCore
         return (answer, wait.Operation) switch
         {
             (DdlAnswer.Proceed, > 0) => new SyncStep(Settle(state with { Wait = null })),
-            (DdlAnswer.Execute execute, 0) => Pass(state, wait, execute.Ddls, execute.Operation),
+            (DdlAnswer.Execute execute, 0) => Pass(state, wait, execute.Ddls, execute.Operation, execute.HasRemains),
             (DdlAnswer.Skip skip, 0) => Pass(state, wait, [], skip.Operation),
             (DdlAnswer.Yield other, 0) =>
                 new SyncStep(Settle(state with { Wait = null, Preferred = other.Target, YieldedAt = other.Revision })),
@@ -178,10 +178,11 @@ internal sealed partial class SyncCore
         ? [.. Group(state, wait.Target).Select(table => table.Key)]
         : [wait.Table];
 
-    private SyncStep Pass(SyncState state, DdlWait wait, ImmutableArray<string> executed, long operation)
+    private SyncStep Pass(
+        SyncState state, DdlWait wait, ImmutableArray<string> executed, long operation, bool hasRemains = false)
     {
         bool isAlone = config.ShardMode is ShardMode.Optimistic && !wait.IsEmpty;
-        SyncStep step = Pass(state, wait, Waiting(state, wait), executed, isAlone);
+        SyncStep step = Pass(state, wait, Waiting(state, wait), executed, isAlone, hasRemains);
         return step with { State = step.State with { Wait = wait with { Operation = operation } } };
     }
 
@@ -238,7 +239,8 @@ internal sealed partial class SyncCore
 
     /// <summary>The DDL is behind the tables: they continue after it.</summary>
     private SyncStep Pass(
-        SyncState state, DdlWait wait, TableName[] names, ImmutableArray<string> executed, bool isAlone)
+        SyncState state, DdlWait wait, TableName[] names, ImmutableArray<string> executed, bool isAlone,
+        bool hasRemains = false)
     {
         var at = LogPosition.Parse(wait.Position);
         bool isGroup = config.ShardMode is ShardMode.Pessimistic;
@@ -256,8 +258,11 @@ internal sealed partial class SyncCore
                select KeyValuePair.Create(
                    name, table with { Applied = isGroup ? table.Park!.Reached : at, Park = null }),
         ];
+        bool meetsRemains = hasRemains && (isGroup || isAlone);
         DdlOrigin? origin = OriginOf(wait.Table) is { } written
-            ? WithKeys(written with { IsAlone = isAlone }, wait.Table, state.Tables[wait.Table].Schema)
+            ? WithKeys(
+                written with { IsAlone = isAlone, MeetsRemains = meetsRemains }, wait.Table,
+                state.Tables[wait.Table].Schema)
             : null;
         return new SyncStep(isGroup ? Parks.GoBack(done, passed) : done with { Tables = done.Tables.SetItems(passed) })
         {
