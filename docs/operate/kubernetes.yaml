@@ -58,7 +58,7 @@ spec:
               app: ao-etcd
       containers:
         - name: ao
-          image: actororchestrator/ao:0.5.0
+          image: actororchestrator/ao:0.6.0
           args:
             - etcd
             - --name=$(POD)
@@ -164,7 +164,7 @@ spec:
               app: ao-node
       containers:
         - name: ao
-          image: actororchestrator/ao:0.5.0
+          image: actororchestrator/ao:0.6.0
           args:
             - node
             - --name=$(POD)
@@ -261,7 +261,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: ao
-              image: actororchestrator/ao:0.5.0
+              image: actororchestrator/ao:0.6.0
               command: [sh, -c, 'dotnet ao.dll store snapshot save /backup/day-`date +%u`.snap']
               env:
                 - name: AO_ENDPOINTS
