@@ -9,17 +9,4 @@ internal static class Backoff
         double grown = first.Ticks * Math.Pow(2, Math.Max(0, times));
         return grown < last.Ticks ? TimeSpan.FromTicks((long)grown) : last;
     }
-
-    /// <summary>The fewest attempts whose delays add up to a period.</summary>
-    public static int AttemptsToOutlast(TimeSpan period, TimeSpan first, TimeSpan last)
-    {
-        int attempts = 1;
-        for (TimeSpan delay = first; delay > TimeSpan.Zero && delay < last && period > TimeSpan.Zero; delay *= 2)
-        {
-            period -= delay;
-            attempts++;
-        }
-
-        return attempts + (int)Math.Ceiling(period / last);
-    }
 }

@@ -19,7 +19,7 @@ internal sealed record InboxChange(
         {
             if (Entry is { } entry)
             {
-                return Order is InboxOrder.Retry && entry.State is not InboxEntryState.DeadLetter;
+                return Order is InboxOrder.Retry && entry is { State: not InboxEntryState.DeadLetter, IsSaved: false };
             }
 
             return Key is not null

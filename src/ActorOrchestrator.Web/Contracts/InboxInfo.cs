@@ -38,6 +38,7 @@ internal sealed record InboxEntryInfo(
     [Description("When it is delivered again after a failure.")] DateTimeOffset? RetryAt,
     [Description("When its current delivery began, if that takes long.")] DateTimeOffset? RunningSince,
     string? LastError,
+    [Description("Whether its handler has saved, so that only a retry by its key delivers it again.")] bool IsSaved,
     [Description("The first 2,000 characters of the message.")] JobText Body)
 {
     // An open page polls up to 150 entries, and each message may have 64 KiB.
@@ -45,7 +46,7 @@ internal sealed record InboxEntryInfo(
 
     public static InboxEntryInfo Of(InboxEntry entry) => new(
         entry.Key, entry.State, entry.Type, entry.Id, entry.Name, entry.StoredAt, entry.DueAt, entry.Attempts,
-        entry.RetryAt, entry.RunningSince, entry.LastError, KeyValues.OfJob(entry.Body, MaxBodyLength));
+        entry.RetryAt, entry.RunningSince, entry.LastError, entry.IsSaved, KeyValues.OfJob(entry.Body, MaxBodyLength));
 }
 
 /// <summary>What can be done with the entries of an inbox.</summary>

@@ -40,7 +40,7 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
     public bool IsBackingOff => Summary.NextTry is not null;
 
     public static string TextOf(Exception fault) =>
-        fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
+        fault is JobException ? ErrorText.MessageOf(fault) : ErrorText.Of(fault);
 
     /// <summary>Continues counting from what earlier owners have reported.</summary>
     public void Adopt(FailureSummary stored)
@@ -153,7 +153,7 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
         {
             Restarts = Summary.Restarts + restarts,
             Failures = Summary.Failures + 1,
-            Error = ExceptionChain.Truncate(error, MaxErrorLength),
+            Error = ErrorText.Shorten(error, MaxErrorLength),
             FailedAt = now,
         };
         owner.OnFailed(fault, now);

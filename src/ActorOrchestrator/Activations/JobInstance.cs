@@ -3,7 +3,6 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -119,9 +118,6 @@ internal sealed class JobInstance : IUntypedJob
     public bool IsFinished => _isFinished;
 
     public ByteString ReadValue() => _seen = _value;
-
-    public void ReportPossibleRename(string what, JsonLoss rename) =>
-        _setting.Telemetry.Jobs.MemberDefaulted("AO-JOB-0303", what, Address, rename.ToString());
 
     /// <summary>After its end: a change that it has not looked at is still to be worked on.</summary>
     public void ForgetUnseenValue() => _value = _seen;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Keys.Json;
 using Akka.Actor;
 using Google.Protobuf;
 
@@ -61,9 +60,4 @@ internal interface IUntypedJob : IJob
     Task SaveAsync(ByteString? checkpoint, JobChanges changes);
 
     Task<IDelivery?> ReceiveAsync();
-
-    /// <summary>A test job has no data of earlier versions, and so nothing to report.</summary>
-    void ReportPossibleRename(string what, JsonLoss rename)
-    {
-    }
 }

@@ -8,9 +8,6 @@ namespace ActorOrchestrator;
 /// <summary>How this process runs the jobs of one kind.</summary>
 public class JobOptions
 {
-    // Long enough for an outage over a weekend.
-    private static readonly TimeSpan DefaultRetryPeriod = TimeSpan.FromDays(3);
-
     private int? _maxDeliveries;
     private TimeSpan? _redeliveryDelay;
 
@@ -78,13 +75,8 @@ public class JobOptions
 
     /// <summary>How often the delivery of a durable command or a reminder may fail before it becomes a dead letter.
     /// A <see cref="PermanentFailureException"/> ends the retries at once.</summary>
-    /// <value>The default is the number of deliveries that take three days, and no limit for the changes of a feed. At
-    /// least 1.</value>
-    public int MaxDeliveries
-    {
-        get => _maxDeliveries ?? Backoff.AttemptsToOutlast(DefaultRetryPeriod, RedeliveryDelay, MaxRedeliveryDelay);
-        set => _maxDeliveries = value;
-    }
+    /// <value>The default is <see cref="int.MaxValue"/>: no limit, so no command is overtaken. At least 1.</value>
+    public int MaxDeliveries { get => _maxDeliveries ?? int.MaxValue; set => _maxDeliveries = value; }
 
     /// <summary>The first delay of the exponential backoff after a failed delivery. The backoff grows to 10 minutes. If
     /// this or <see cref="MaxDeliveries"/> is set, it grows to a minute or this value, whichever is longer.</summary>
@@ -114,8 +106,6 @@ public class JobOptions
     /// The saves of jobs may fill twice as much. The value of the sending process counts.</summary>
     /// <value>The default is 10,000. At least 1.</value>
     public int InboxLimit { get; set; } = 10_000;
-
-    internal bool HasOwnMaxDeliveries => _maxDeliveries is not null;
 
     /// <summary>Explicit settings were chosen for a backoff of up to a minute, and keep their duration.</summary>
     internal TimeSpan MaxRedeliveryDelay

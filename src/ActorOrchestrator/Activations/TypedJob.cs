@@ -1,5 +1,4 @@
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Activations;
@@ -54,18 +53,7 @@ internal class TypedJob<TValue> : IJob<TValue>
 
     public Task<IDelivery?> ReceiveAsync() => Untyped.ReceiveAsync();
 
-    protected static T ReadAndReport<T>(IUntypedJob job, ICodec<T> codec, ByteString bytes, string what)
-    {
-        T value = StoredValues.Read(codec, bytes, what);
-        if ((codec as CheckedJson<T>)?.FindUnreportedRename(bytes.Span) is { } rename)
-        {
-            job.ReportPossibleRename(what, rename);
-        }
-
-        return value;
-    }
-
-    private Decoded Decode(ByteString bytes) => new(bytes, ReadAndReport(Untyped, _values, bytes, "value"));
+    private Decoded Decode(ByteString bytes) => new(bytes, StoredValues.Read(_values, bytes, "value"));
 
     private sealed record Decoded(ByteString Bytes, TValue Value);
 }
@@ -81,7 +69,7 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
     private ByteString? _previous = job.Checkpoint;
 
     public TCheckpoint? Checkpoint { get; } =
-        job.Checkpoint is { } saved ? ReadAndReport(job, checkpoints, saved, "checkpoint") : default;
+        job.Checkpoint is { } saved ? StoredValues.Read(checkpoints, saved, "checkpoint") : default;
 
     public TCheckpoint? LastCheckpoint =>
         Untyped.LastCheckpoint is { } saved ? StoredValues.Read(checkpoints, saved, "checkpoint") : default;

@@ -58,20 +58,21 @@ internal sealed class ActorReferences
 
     private async Task<object?> StoreAsync(string entity, object message, bool isCall)
     {
-        // As a command without a handler, it would block the entity until it becomes a dead letter.
+        // As a command without a handler, it would block the entity.
         if (message is IAutoReceivedMessage)
         {
             throw new JobException("AO-JOB-0320", $"{message.GetType().Name} cannot be sent to an entity.");
         }
 
-        Activations.Envelope command = _calls.Pack(entity, message) with { WantsReplyType = isCall };
+        Activations.Envelope command = _calls.Pack(entity, message);
         if (!isCall)
         {
             await _calls.EnqueueAsync(command, id: null, CancellationToken.None).ConfigureAwait(false);
             return null;
         }
 
-        ByteString reply = await _calls.CallAsync(command, id: null, CancellationToken.None).ConfigureAwait(false);
-        return StoredReply.ReadNamed(reply, _calls.Setting.Envelopes, [message.GetType().Assembly, _state.Assembly]);
+        // An actor does not wait for one reply before it sends on, so a repetition would arrive out of order.
+        ByteString reply = await _calls.CallOnceAsync(command).ConfigureAwait(false);
+        return _calls.ReaderFor(message, _state).Read<object?>(reply);
     }
 }

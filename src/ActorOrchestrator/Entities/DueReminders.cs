@@ -18,6 +18,7 @@ internal sealed class DueReminders(PartitionContext context)
     private readonly Queue<KeyValue> _due = new();
     private DateTimeOffset _readAt = DateTimeOffset.MinValue;
     private bool _isReading;
+    private bool _hasReadFailing;
     private int _committing;
 
     /// <summary>Null while reminders are read or moved. Another read would find those again.</summary>
@@ -35,6 +36,12 @@ internal sealed class DueReminders(PartitionContext context)
         }
 
         _isReading = true;
+        if (!_hasReadFailing)
+        {
+            context.Then(context.RetryAsync(() => ReadFailingAsync(now)), OnReadFailing);
+            return;
+        }
+
         _readAt = now + Horizon;
         KeyRange due = context.Keys.Reminders(context.Number, DateTimeOffset.MinValue, now.AddTicks(1));
         KeyRange next = context.Keys.Reminders(context.Number, now.AddTicks(1), _readAt);
@@ -59,6 +66,27 @@ internal sealed class DueReminders(PartitionContext context)
         {
             _due.Dequeue();
         }
+    }
+
+    /// <summary>Finds the reminders that wait for the backoff of a former owner, since a deploy may have fixed them.
+    /// </summary>
+    private async Task<List<KeyValue>> ReadFailingAsync(DateTimeOffset now)
+    {
+        KeyRange soon = context.Keys.Reminders(context.Number, now, now + context.Options.MaxRedeliveryDelay);
+        List<KeyValue> failing = [];
+        await foreach (RangePage page in context.Setting.Etcd.Kv.RangePagesAsync(soon).ConfigureAwait(false))
+        {
+            failing.AddRange(page.Kvs.Where(stored => context.Keys.ReminderOf(stored).Header?.RetryAt is not null));
+        }
+
+        return failing;
+    }
+
+    private void OnReadFailing(List<KeyValue> failing)
+    {
+        _isReading = false;
+        _hasReadFailing = true;
+        failing.ForEach(_due.Enqueue);
     }
 
     private void OnRead(TxnResponse answer)

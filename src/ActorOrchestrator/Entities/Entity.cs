@@ -19,6 +19,13 @@ internal sealed class Entity(string id)
     /// <summary>Those without a finished turn.</summary>
     public LinkedList<StoredMessage> Commands { get; } = [];
 
+    /// <summary>The last command that has failed under this owner.</summary>
+    public StoredMessage? Failed { get; set; }
+
+    /// <summary>Until when its first command waits; null if it need not.</summary>
+    public DateTimeOffset? RetryAt =>
+        Commands.First?.Value is { } first ? Redelivery.RetryAt(first, hasFailedHere: first == Failed) : null;
+
     /// <summary>Those that overtake the commands. They wait only until its turns are committed.</summary>
     public Queue<StoredMessage> Orders { get; } = [];
 
@@ -100,7 +107,7 @@ internal enum EntityPhase
     Ready,
     Handling,
 
-    /// <summary>Its next handler is asynchronous.</summary>
+    /// <summary>Its next handler must not see uncommitted state.</summary>
     AwaitingCommit,
 
     /// <summary>Its actor is stopped, such as after a failure. It is passive once its turns are committed.</summary>

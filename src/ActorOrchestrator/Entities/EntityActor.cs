@@ -6,7 +6,8 @@ namespace ActorOrchestrator;
 
 /// <summary>A durable actor for each id. When a handler returns, its state, reply, commands and reminders are committed
 /// together. If it throws, none of them is.</summary>
-/// <remarks>A handler can run again after a crash, so its effects on other systems must be idempotent.</remarks>
+/// <remarks>A handler sees only committed state. It can run again after a crash, so its effects on other systems must
+/// be idempotent.</remarks>
 /// <typeparam name="TState">What is stored for each entity.</typeparam>
 public abstract class EntityActor<TState> : ReceiveActor
 {
@@ -39,21 +40,21 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <summary>Fires when the result of the running handler can no longer be committed.</summary>
     protected CancellationToken CancellationToken => _behavior.Abandoned;
 
-    /// <summary>The state, which a handler may replace or change in place.</summary>
+    /// <summary>The state, which a handler may replace or change in place. Either creates the entity.</summary>
     /// <exception cref="InvalidOperationException">No handler is running.</exception>
     protected TState State { get => _behavior.State; set => _behavior.State = value; }
 
-    /// <summary>Handles a command and replies. The handler may run before the previous one is committed.</summary>
+    /// <summary>Handles a command and replies.</summary>
     [OverloadResolutionPriority(1)] // Above those for ValueTask, which every async lambda also fits.
     protected void Command<TCommand, TReply>(Func<TCommand, TReply> handler) =>
         _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: false);
 
-    /// <summary>Handles a command and replies. The handler sees only committed state.</summary>
+    /// <summary>Handles a command and replies.</summary>
     [OverloadResolutionPriority(1)]
     protected void Command<TCommand, TReply>(Func<TCommand, Task<TReply>> handler) =>
         _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: true);
 
-    /// <summary>Handles a command. The handler may run before the previous one is committed.</summary>
+    /// <summary>Handles a command.</summary>
     protected void Command<TCommand>(Action<TCommand> handler)
     {
         ArgumentNullException.ThrowIfNull(handler);
@@ -70,7 +71,7 @@ public abstract class EntityActor<TState> : ReceiveActor
         });
     }
 
-    /// <summary>Handles a command. The handler sees only committed state.</summary>
+    /// <summary>Handles a command.</summary>
     [OverloadResolutionPriority(1)]
     protected void Command<TCommand>(Func<TCommand, Task> handler) => Command<TCommand, string?>(async command =>
     {
@@ -78,13 +79,20 @@ public abstract class EntityActor<TState> : ReceiveActor
         return null;
     });
 
-    /// <summary>Handles a command and replies. The handler sees only committed state.</summary>
+    /// <summary>Handles a command and replies.</summary>
     protected void Command<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handler) =>
         _behavior.Add(handler, isAsynchronous: true);
 
-    /// <summary>Handles a command. The handler sees only committed state.</summary>
+    /// <summary>Handles a command.</summary>
     protected void Command<TCommand>(Func<TCommand, ValueTask> handler) =>
         Command<TCommand>(command => handler(command).AsTask());
+
+    /// <summary>Declares that the handler of a command acts on nothing but its entity. It may then run before the
+    /// previous commit has completed, so that the commands of a busy entity share commits.</summary>
+    /// <remarks>It may see a state that a crash undoes, so it must not send an email or call another system. Its reply,
+    /// commands and reminders still take effect only with its commit.</remarks>
+    /// <exception cref="InvalidOperationException">The command has no handler yet.</exception>
+    protected void RunAhead<TCommand>() => _behavior.RunAhead<TCommand>();
 
     /// <summary>Sends a command to an entity or a job, exactly once if this handler is committed.</summary>
     /// <exception cref="JobException">This process has not added the kind, or the command cannot be encoded.
@@ -95,6 +103,7 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <param name="name">1 to 256 characters.</param>
     /// <param name="command">Goes to its handler, also if the entity is passive then.</param>
     /// <param name="dueAt">It is never delivered before this time.</param>
+    /// <exception cref="JobException">This entity has no handler for the command.</exception>
     protected void Schedule(string name, object command, DateTimeOffset dueAt) =>
         _behavior.Schedule(name, command, dueAt);
 

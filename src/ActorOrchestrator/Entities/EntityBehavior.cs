@@ -5,7 +5,6 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
@@ -25,6 +24,7 @@ internal sealed class EntityBehavior<TState>(
     private Task _lastEnqueue = Task.CompletedTask;
     private ByteString _initial = ByteString.Empty;
     private TState _state = default!;
+    private bool _isAssigned;
 
     public OrchestratorSetting Setting => setting;
 
@@ -48,6 +48,7 @@ internal sealed class EntityBehavior<TState>(
         {
             RequireTurn();
             _state = value ?? throw new ArgumentNullException(nameof(value), "Call Delete() to remove the state.");
+            _isAssigned = true;
         }
     }
 
@@ -102,28 +103,29 @@ internal sealed class EntityBehavior<TState>(
         }
     }
 
+    public void RunAhead<TCommand>()
+    {
+        string name = setting.Envelopes.CodecOf(typeof(TCommand)).Name;
+        Handler handler = _handlers.GetValueOrDefault(name)
+            ?? throw new InvalidOperationException($"{name} has no handler yet. Call Command<{name}> before RunAhead.");
+        _handlers[name] = handler with { RunsAhead = true };
+    }
+
     public bool IsAsynchronous(Turn turn) =>
         _handlers.GetValueOrDefault(turn.Entry.Header!.Type) is { IsAsynchronous: true };
 
     /// <inheritdoc cref="IEntityInstance.HandleAsync"/>
     public async Task<TurnResult> HandleAsync(Turn turn)
     {
-        string type = turn.Entry.Header!.Type;
-        Handler handler = _handlers.GetValueOrDefault(type)
-            ?? throw new JobException(
-                "AO-JOB-0320", $"The entities of {kind} have no handler for {type}. Add one with Command<{type}>.");
-        if (handler.IsAsynchronous && !turn.FollowsCommit)
+        Handler handler = RequireHandler(turn.Entry.Header!.Type);
+        if (!handler.RunsAhead && !turn.FollowsCommit)
         {
             return TurnResult.NeedsCommit;
         }
 
         abandoned.ThrowIfCancellationRequested();
         _state = StoredValues.Read(codec, turn.State ?? _initial, "state");
-        if (turn.State is { } stored && (codec as CheckedJson<TState>)?.FindUnreportedRename(stored.Span) is { } rename)
-        {
-            setting.Telemetry.Jobs.MemberDefaulted("AO-JOB-0303", "state", JobAddress.Of(kind, id), rename.ToString());
-        }
-
+        _isAssigned = false;
         var running = new RunningTurn(this, $"{setting.Root}{kind}/{id}", turn);
         RunningTurn.Current = running;
         _lastCommit = turn.Committed.Task;
@@ -147,7 +149,9 @@ internal sealed class EntityBehavior<TState>(
 
         ByteString state = StoredValues.Merge(codec, turn.State, codec.Encode(_state));
         StoredValues.RequireCheckpointSize(id, state, "state");
-        if (turn.State is not null || state != _initial)
+
+        // A later version may have another initial state, so one that was assigned is stored even if it is equal.
+        if (turn.State is not null || _isAssigned || state != _initial)
         {
             turn.State = state;
         }
@@ -189,6 +193,7 @@ internal sealed class EntityBehavior<TState>(
         {
             RequireTurn().Delete();
             _state = codec.Read(_initial.Span);
+            _isAssigned = false;
         }
     }
 
@@ -234,13 +239,25 @@ internal sealed class EntityBehavior<TState>(
     private Envelope Pack(string receiverKind, string receiverId, object command)
     {
         ArgumentNullException.ThrowIfNull(command);
-        return setting.Envelopes.Pack(ChangeEncoder.KindOf(receiverKind, setting.Options.Jobs), receiverId, command);
+        Envelope packed =
+            setting.Envelopes.Pack(ChangeEncoder.KindOf(receiverKind, setting.Options.Jobs), receiverId, command);
+
+        // A reminder without a handler would fail only when it is due, perhaps weeks later.
+        if (receiverKind.Equals(kind, StringComparison.Ordinal) && receiverId.Equals(id, StringComparison.Ordinal))
+        {
+            RequireHandler(packed.Type);
+        }
+
+        return packed;
     }
+
+    private Handler RequireHandler(string type) => _handlers.GetValueOrDefault(type) ?? throw new JobException(
+        "AO-JOB-0320", $"The entities of {kind} have no handler for {type}. Add one with Command<{type}>.");
 
     private Turn RequireTurn() => RunningTurn.Current is { } running && running.Owner == this
         ? running.Turn
         : throw new InvalidOperationException(
             "An entity can use its state, commands and reminders only while a handler of Command is running.");
 
-    private sealed record Handler(bool IsAsynchronous, Func<Turn, ValueTask> RunAsync);
+    private sealed record Handler(bool IsAsynchronous, Func<Turn, ValueTask> RunAsync, bool RunsAhead = false);
 }

@@ -10,6 +10,10 @@ namespace ActorOrchestrator.Entities;
 internal sealed class EntityCallClient(
     OrchestratorSetting setting, MessageSender sender, JobKind kind, TimeSpan timeout)
 {
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan MinReplyTime = TimeSpan.FromSeconds(1);
+
     public OrchestratorSetting Setting => setting;
 
     public JobKind Kind => kind;
@@ -26,10 +30,44 @@ internal sealed class EntityCallClient(
     public Task<bool> EnqueueAsync(Envelope command, string? id, CancellationToken cancel) =>
         setting.Telemetry.Jobs.CountAsync(kind.Name, sender.Inboxes.EnqueueAsync(command, id, kind.Options, cancel));
 
+    public ReplyReader ReaderFor(object command, Type state) =>
+        new(setting.Envelopes, command.GetType().Assembly, state.Assembly);
+
+    /// <summary>Calls an entity, and waits within the timeout for a version that knows all members of the command.
+    /// </summary>
+    /// <remarks>It waits here, because in the inbox it would hold up all other callers until the deploy has ended.
+    /// </remarks>
     /// <returns>The <see cref="StoredReply"/> of a handler that has succeeded.</returns>
     public async Task<ByteString> CallAsync(Envelope command, string? id, CancellationToken cancel)
     {
-        string entity = $"{kind.Name}/{command.Entity}";
+        TimeSpan deadline = setting.Now + timeout;
+        for (int refusals = 0; ; refusals++)
+        {
+            ByteString reply = await ExchangeAsync(command, id, deadline - setting.Now, cancel).ConfigureAwait(false);
+            TimeSpan pause = Backoff.Doubled(FirstPause, MaxPause, refusals);
+
+            // The last attempt needs time for its reply, or the caller would not learn that nothing has changed.
+            if (!StoredReply.NeedsOtherVersion(reply) || setting.Now + pause + MinReplyTime > deadline)
+            {
+                return Successful(reply, command);
+            }
+
+            await Task.Delay(pause, setting.Time, cancel).ConfigureAwait(false);
+        }
+    }
+
+    /// <inheritdoc cref="CallAsync" path="/returns"/>
+    public async Task<ByteString> CallOnceAsync(Envelope command) =>
+        Successful(await ExchangeAsync(command, id: null, timeout, default).ConfigureAwait(false), command);
+
+    private ByteString Successful(ByteString reply, Envelope command)
+    {
+        StoredReply.RequireSuccess(reply, $"{kind.Name}/{command.Entity}");
+        return reply;
+    }
+
+    private async Task<ByteString> ExchangeAsync(Envelope command, string? id, TimeSpan left, CancellationToken cancel)
+    {
         IReadOnlyList<string> callers = RunningTurn.Callers;
         OutgoingMessage call =
             setting.Encoder.Command(command, id, setting.Time.GetUtcNow(), Activity.Current, callers);
@@ -42,15 +80,13 @@ internal sealed class EntityCallClient(
         }
 
         ByteString reply = await JobClient
-            .Guarded(mayWrite: true, () => sender.Replies.CallAsync(call, kind.Options, timeout, onWaiting, cancel))
+            .Guarded(mayWrite: true, () => sender.Replies.CallAsync(call, kind.Options, left, onWaiting, cancel))
             .ConfigureAwait(false) ?? throw new JobException(
                 "AO-JOB-0322",
-                $"{command.Type} for {entity} is stored, but has no reply within CallTimeout ({timeout}). It stays "
-                + "in the inbox, and a call with the same id gets its reply. Check that a process runs this kind. The "
-                + "alerts, the dashboard and `ao entity show` name other causes.",
+                $"{command.Type} for {kind.Name}/{command.Entity} is stored, but has no reply within CallTimeout "
+                + $"({timeout}). It stays in the inbox, and a call with the same id gets its reply. Check that a "
+                + "process runs this kind. The alerts, the dashboard and `ao entity show` name other causes.",
                 isOutcomeUnknown: true);
-        reply = id is null ? reply : StoredReply.WithoutCommand(reply, command.Type, id);
-        StoredReply.RequireSuccess(reply, entity);
-        return reply;
+        return id is null ? reply : StoredReply.WithoutCommand(reply, command.Type, id);
     }
 }

@@ -35,7 +35,7 @@ internal class EntityClient<TState>(
     {
         EntityCallClient calls = Own.Calls;
         ByteString reply = await calls.CallAsync(calls.Pack(entityId, command), id, cancel).ConfigureAwait(false);
-        return StoredReply.Read<TReply>(reply, calls.Setting.Envelopes);
+        return calls.ReaderFor(command, typeof(TState)).Read<TReply>(reply);
     }
 
     public async Task CallAsync(string entityId, object command, string? id, CancellationToken cancel) =>

@@ -11,7 +11,7 @@ public sealed class EntityOptions<TState>
 
     /// <summary>Encodes a state in up to 256 KiB.</summary>
     /// <value>The default is JSON.</value>
-    public ICodec<TState> Codec { get; set; } = new CheckedJson<TState> { RefusesHiddenData = true };
+    public ICodec<TState> Codec { get; set; } = new CheckedJson<TState>();
 
     /// <summary>The number of jobs that share the entities, and so the most processes that can. It cannot change after
     /// the first start.</summary>

@@ -102,6 +102,7 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
         entity.UncommittedTurns--;
         if (changes.KeepsPlace)
         {
+            entity.Failed = changes.Failed;
             entity.Commands.AddFirst(changes.Failed!);
         }
         else
@@ -163,7 +164,7 @@ internal sealed class EntityTable(PartitionContext context, PartitionReporter re
             case EntityPhase.Passive when entity.Commands.First is null:
                 _entities.Remove(entity.Id);
                 break;
-            case EntityPhase.Passive when entity.Commands.First.Value.Header?.RetryAt is { } time && time > context.Now:
+            case EntityPhase.Passive when entity.RetryAt is { } time && time > context.Now:
                 _retries.Enqueue(entity, time);
                 break;
             case EntityPhase.Passive:

@@ -14,7 +14,7 @@ internal enum TurnResult
 {
     Handled,
 
-    /// <summary>The handler is asynchronous, and must wait for the commit of the earlier turns.</summary>
+    /// <summary>The handler must wait for the commit of the earlier turns.</summary>
     NeedsCommit,
 
     /// <summary>The actor has ended since its last turn.</summary>

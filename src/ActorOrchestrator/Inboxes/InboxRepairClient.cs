@@ -31,11 +31,20 @@ internal sealed class InboxRepairClient(
         }
     }
 
-    /// <summary>Makes dead letters the newest entries, in the order in which they were first stored.</summary>
+    /// <summary>Makes dead letters the newest entries, in the order in which they were first stored. A key can also
+    /// name an entry that waits because its handler has saved, which then keeps its place.</summary>
     /// <param name="entity">Without a key, limits it to the dead letters of one entity.</param>
-    public Task<int> RetryAsync(JobAddress path, string? key, CancellationToken cancel, string? entity = null)
+    public async Task<int> RetryAsync(JobAddress path, string? key, CancellationToken cancel, string? entity = null)
     {
-        return ForDeadLettersAsync(path, key, entity, RetryPageAsync, cancel);
+        if (key is not null && !path.IsEntities
+            && await FindWaitingAsync(path, key, cancel).ConfigureAwait(false) is { } waiting)
+        {
+            bool isRetried = Redelivery.WithoutSavedMark(EntryOf(waiting)) is { } ready
+                && (await etcd.Kv.TxnAsync(RewriteOf(waiting, ready), Once, cancel).ConfigureAwait(false)).Succeeded;
+            return isRetried ? 1 : 0;
+        }
+
+        return await ForDeadLettersAsync(path, key, entity, RetryPageAsync, cancel).ConfigureAwait(false);
 
         async Task<int> RetryPageAsync(IList<KeyValue> page)
         {
@@ -67,12 +76,7 @@ internal sealed class InboxRepairClient(
             if (Redelivery.WithoutBackoff(EntryOf(kv)) is { } ready)
             {
                 // If the entry has changed meanwhile, it has just been delivered, which is what was asked for.
-                var request = new TxnRequest
-                {
-                    Compare = { Guard.ModRevision(KeyRange.Single(kv.Key)).EqualTo(kv.ModRevision) },
-                    Success = { Op.Put(kv.Key, ready.Value) },
-                };
-                await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+                await etcd.Kv.TxnAsync(RewriteOf(kv, ready), Idempotent, cancel).ConfigureAwait(false);
                 retried++;
             }
         }
@@ -125,9 +129,16 @@ internal sealed class InboxRepairClient(
     private static RangeRequest RequestOf(KeyRange range, int limit) =>
         new() { Key = range.Key, RangeEnd = range.End, Limit = limit };
 
+    private static TxnRequest RewriteOf(KeyValue stored, StoredMessage entry) => new()
+    {
+        Compare = { Guard.ModRevision(KeyRange.Single(stored.Key)).EqualTo(stored.ModRevision) },
+        Success = { Op.Put(stored.Key, entry.Value) },
+    };
+
     private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(layout.Inbox, kv);
 
-    private async Task<bool> DiscardWaitingAsync(JobAddress path, string key, CancellationToken cancel)
+    /// <returns>Null if no command or reminder has the key.</returns>
+    private async Task<KeyValue?> FindWaitingAsync(JobAddress path, string key, CancellationToken cancel)
     {
         RangeRequest all = RequestOf(layout.Inbox.Entries(path), limit: 0);
         all.KeysOnly = true;
@@ -135,17 +146,26 @@ internal sealed class InboxRepairClient(
         KeyValue? named = names.Kvs.FirstOrDefault(kv => EntryOf(kv).Stamp.Equals(key, StringComparison.Ordinal));
         if (named is null || Redelivery.IsDeadLetter(EntryOf(named)))
         {
+            return null;
+        }
+
+        RangeResponse read = await ReadAsync(path, new RangeRequest { Key = named.Key }, cancel).ConfigureAwait(false);
+        return read.Kvs.FirstOrDefault();
+    }
+
+    private async Task<bool> DiscardWaitingAsync(JobAddress path, string key, CancellationToken cancel)
+    {
+        if (await FindWaitingAsync(path, key, cancel).ConfigureAwait(false) is not { } entry)
+        {
             return false;
         }
 
-        if (EntryOf(named).IsReminder)
+        if (EntryOf(entry).IsReminder)
         {
             RequireCancellableReminders(path);
         }
 
-        RangeResponse read = await ReadAsync(path, new RangeRequest { Key = named.Key }, cancel).ConfigureAwait(false);
-        return read.Kvs is [var entry]
-            && (await etcd.Kv.TxnAsync(RemovalOf(path, entry), Once, cancel).ConfigureAwait(false)).Succeeded;
+        return (await etcd.Kv.TxnAsync(RemovalOf(path, entry), Once, cancel).ConfigureAwait(false)).Succeeded;
     }
 
     private TxnRequest RemovalOf(JobAddress path, KeyValue stored)

@@ -66,7 +66,8 @@ public sealed record InboxEntry(string Key, InboxEntryState State)
     /// <summary>The time for which the reminder was set; null for a command.</summary>
     public DateTimeOffset? DueAt { get; init; }
 
-    /// <summary>When it is delivered again after a failure; null if it has not failed, or is a dead letter.</summary>
+    /// <summary>When it is delivered again after a failure; null if it has not failed, is a dead letter, or
+    /// <see cref="IsSaved"/>.</summary>
     public DateTimeOffset? RetryAt { get; init; }
 
     /// <summary>When its current delivery began; null if there is none. A delivery shows here within 4 seconds.

@@ -13,7 +13,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
     private static readonly TimeSpan LongDelivery = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, string?> _reminders = new(StringComparer.Ordinal);
-    private InboxView _view = new(context.Keys, activation.Address);
+    private InboxView _view = new(context.Keys, activation.Address, new(StringComparer.Ordinal));
     private OpenDelivery? _open;
     private InboxAlarms.Alarm? _alarm;
     private SaveQueue? _saver;
@@ -71,7 +71,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
     }
 
     /// <summary>The watch may have missed entries.</summary>
-    public void Reload() => _view = new InboxView(context.Keys, activation.Address);
+    public void Reload() => _view = _view.Reloaded();
 
     /// <summary>Does what needs no etcd. Called only while the job is held.</summary>
     public void Advance()

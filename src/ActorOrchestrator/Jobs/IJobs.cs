@@ -181,7 +181,8 @@ public interface IJobs<in TValue>
     /// <summary>Enqueues dead letters again, behind the commands that wait, and resets their attempts.</summary>
     /// <param name="jobId">The job.</param>
     /// <param name="key">The <see cref="InboxEntry.Key"/> of one; null for all. A retry of all leaves those with
-    /// <see cref="InboxEntry.IsSaved"/> where they are.</param>
+    /// <see cref="InboxEntry.IsSaved"/> where they are. A key can also name a command or reminder that waits for that
+    /// reason, which is then delivered in its place.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <returns>How many there were.</returns>
     Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>

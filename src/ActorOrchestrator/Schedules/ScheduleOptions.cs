@@ -21,8 +21,7 @@ public sealed class ScheduleOptions
     /// <summary>How often a run may fail before it is recorded as failed. An attempt that is interrupted by a crash or
     /// a shutdown does not count. If this or <see cref="Overlap"/> is set, retries continue beyond the next occurrence
     /// only with <see cref="OverlappingRuns.Queue"/>.</summary>
-    /// <value>At least 1. If it is not set, it reads as <see cref="int.MaxValue"/>, and a run is retried for three
-    /// days.</value>
+    /// <value>At least 1. The default is <see cref="int.MaxValue"/>: no limit.</value>
     public int MaxAttempts { get => _maxAttempts ?? int.MaxValue; set => _maxAttempts = value; }
 
     /// <summary>The delay before the first retry. It doubles with each retry, up to 10 minutes or this value, whichever

@@ -30,7 +30,7 @@ public sealed class StoredChangeTests
     {
         byte[] stored = Store<Renamed>(Insert(new { Id = 1, Amount = 250 }));
 
-        Assert.ThrowsAny<Exception>(() => new CheckedJson<Change<Renamed>>(isMessage: true).Read(stored));
+        Assert.ThrowsAny<Exception>(() => new CheckedJson<Change<Renamed>>(JsonRole.Report).Read(stored));
     }
 
     [Fact]

@@ -177,7 +177,7 @@ public sealed class CommandTests
         await room.Jobs.EnqueueAsync("a", new Note("x"));
         await room.WaitAsync(200);
 
-        Assert.Equal((1, (0, 0, 1)), (await room.CountedAsync(), await room.SizeAsync()));
+        Assert.Equal((1, (1, 0, 0)), (await room.CountedAsync(), await room.SizeAsync()));
     }
 
     [Fact]

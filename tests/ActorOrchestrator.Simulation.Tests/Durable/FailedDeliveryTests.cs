@@ -30,31 +30,72 @@ public sealed class FailedDeliveryTests
         Assert.Equal(texts, room.Texts);
     }
 
-    [Theory]
-    [InlineData(null, null, 72 * 60)]
-    [InlineData(null, 3_600, 72 * 60)]
-    [InlineData(30, null, 24)]
-    public async Task Retries_last_three_days_unless_their_number_is_set(int? deliveries, int? seconds, int minutes)
+    [Fact]
+    public async Task No_command_is_overtaken_however_long_it_fails()
     {
-        await using Mailroom room = await Mailroom.StartAsync(jobs =>
-        {
-            if (deliveries is not null)
-            {
-                jobs.MaxDeliveries = deliveries.Value;
-            }
-
-            if (seconds is not null)
-            {
-                jobs.RedeliveryDelay = Mailroom.Second * seconds.Value;
-            }
-        });
+        await using Mailroom room = await Mailroom.StartAsync(jobs => jobs.RedeliveryDelay = TimeSpan.FromHours(6));
         room.Handle = (_, _) => throw new IOException("down");
+        await room.Jobs.EnqueueAsync("a", new Note("first"));
+        await room.Jobs.EnqueueAsync("a", new Note("second"));
+
+        await room.Cluster.AdvanceCalendarAsync(TimeSpan.FromDays(30));
+
+        Assert.Equal((2, 0, 0), await room.SizeAsync());
+        Assert.DoesNotContain("second", room.Texts);
+    }
+
+    [Fact]
+    public async Task An_explicit_limit_keeps_its_duration_although_each_new_owner_tries_at_once()
+    {
+        await using Mailroom room = await Mailroom.StartAsync(jobs => jobs.MaxDeliveries = 30);
+        room.Handle = (_, _) => throw new IOException("down");
+        await room.Jobs.EnqueueAsync("a", new Note("x"));
+        await room.WaitAsync(70);
+
+        for (int move = 0; move < 3; move++)
+        {
+            await room.PauseAsync("a");
+            await room.Jobs.ResumeAsync("a");
+            await room.WaitAsync(1);
+        }
+
+        await room.Cluster.AdvanceCalendarAsync(TimeSpan.FromDays(1));
+        Assert.Equal((0, 0, 1), await room.SizeAsync());
+        Assert.Equal(33, room.Attempts.Count);
+        Assert.InRange((room.Attempts[^1].At - room.Attempts[0].At).TotalMinutes, 24, 25);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_new_owner_tries_a_failing_message_at_once_and_then_backs_off(bool isReminder)
+    {
+        await using Mailroom room = await Mailroom.StartAsync(jobs => jobs.RedeliveryDelay = TimeSpan.FromHours(1));
+        room.Handle = (_, _) => throw new IOException("down");
+        await (isReminder
+            ? room.Jobs.ScheduleAsync("a", "fee", new Note("x"), room.Now)
+            : room.Jobs.EnqueueAsync("a", new Note("x")));
+        await room.WaitAsync(5);
+
+        await room.Cluster.StopAsync(room.Cluster.Members[0]);
+        await room.Cluster.RestartAsync(room.Cluster.Members[0]);
+        await room.WaitAsync(60);
+
+        Assert.Equal(2, room.Attempts.Count);
+    }
+
+    [Fact]
+    public async Task The_inbox_names_the_innermost_cause_behind_a_long_message()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        var cause = new TimeoutException("See the inner exception.", new IOException("UNIQUE constraint failed"));
+        room.Handle = (_, _) => throw new InvalidOperationException(new string('x', 5_000), cause);
 
         await room.Jobs.EnqueueAsync("a", new Note("x"));
-        await room.Cluster.AdvanceCalendarAsync(TimeSpan.FromDays(4));
+        await room.WaitAsync(5);
 
-        Assert.Equal((0, 0, 1), await room.SizeAsync());
-        Assert.InRange((room.Attempts[^1].At - room.Attempts[0].At).TotalMinutes, minutes, minutes + 10);
+        string? error = (await room.Jobs.GetInboxAsync("a"))!.LastError;
+        Assert.EndsWith("x… Caused by IOException: UNIQUE constraint failed", error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -62,7 +103,7 @@ public sealed class FailedDeliveryTests
     [InlineData("throws without awaiting")]
     [InlineData("crashes")]
     [InlineData("stops")]
-    public async Task A_command_whose_handler_has_saved_is_kept_and_is_repeated_only_by_its_key(string way)
+    public async Task A_command_whose_handler_has_saved_keeps_its_place_and_is_repeated_only_by_its_key(string way)
     {
         await using Mailroom room = await Mailroom.StartAsync();
         room.Handle = async (job, delivery) =>
@@ -77,14 +118,16 @@ public sealed class FailedDeliveryTests
         await (way is "crashes" ? room.Cluster.KillAsync(member) : room.Cluster.StopAsync(member));
         room.Handle = Mailroom.Count;
         await room.Cluster.RestartAsync(member);
+        await room.Jobs.EnqueueAsync("a", new Note("later"));
         await room.WaitAsync(60);
 
-        Assert.Equal((0, 1), (await room.Jobs.RetryDeadLettersAsync("a"), await room.CountedAsync()));
-        InboxEntry dead = Assert.Single((await room.Jobs.GetInboxAsync("a"))!.Entries);
-        Assert.Equal((InboxEntryState.DeadLetter, true), (dead.State, dead.IsSaved));
-        await room.Jobs.RetryDeadLettersAsync("a", dead.Key);
+        Assert.Equal((0, 0), (await room.Jobs.RetryDeadLettersAsync("a"), await room.Jobs.RetryNowAsync("a")));
+        InboxEntry held = (await room.Jobs.GetInboxAsync("a"))!.Entries[0];
+        Assert.Equal((InboxEntryState.Command, true, 1), (held.State, held.IsSaved, await room.CountedAsync()));
+        Assert.Equal(1, await room.Jobs.RetryDeadLettersAsync("a", held.Key));
         await room.WaitAsync(1);
-        Assert.Equal(2, await room.CountedAsync());
+        Assert.Equal(["x", "x", "later"], room.Texts);
+        Assert.Equal(3, await room.CountedAsync());
     }
 
     [Theory]

@@ -49,6 +49,8 @@ internal sealed class InboxModel(int maxDeliveries, TimeSpan retryDelay)
         FirstReminder?.RetryAt = default;
     }
 
+    public void ChangeOwner() => _entries.ForEach(entry => entry.HasFailedUnderOwner = false);
+
     /// <summary>Delivers until nothing is ready.</summary>
     public void Run(DateTimeOffset now)
     {
@@ -61,13 +63,13 @@ internal sealed class InboxModel(int maxDeliveries, TimeSpan retryDelay)
     private Entry? Next(DateTimeOffset now)
     {
         Entry? command = FirstCommand;
-        if (FirstReminder is { } reminder && reminder.DueAt <= now && reminder.RetryAt <= now
+        if (FirstReminder is { } reminder && reminder.DueAt <= now && reminder.MayBeRetried(now)
             && (command is null || reminder.ReadyAt < command.ReadyAt))
         {
             return reminder;
         }
 
-        return command?.RetryAt <= now ? command : null;
+        return command?.MayBeRetried(now) is true ? command : null;
     }
 
     private void Deliver(Entry entry, DateTimeOffset now)
@@ -83,7 +85,8 @@ internal sealed class InboxModel(int maxDeliveries, TimeSpan retryDelay)
 
         if (fails)
         {
-            entry.Attempts++;
+            entry.Attempts += entry.RetryAt > now ? 0 : 1;
+            entry.HasFailedUnderOwner = true;
             entry.RetryAt = now + retryDelay;
             bool isDead = isPermanent || entry.IsSaved || entry.Attempts == maxDeliveries;
             entry.State = isDead ? InboxEntryState.DeadLetter : entry.State;
@@ -108,5 +111,9 @@ internal sealed class InboxModel(int maxDeliveries, TimeSpan retryDelay)
         public DateTimeOffset RetryAt { get; set; }
 
         public bool IsSaved { get; set; }
+
+        public bool HasFailedUnderOwner { get; set; }
+
+        public bool MayBeRetried(DateTimeOffset now) => RetryAt <= now || !HasFailedUnderOwner;
     }
 }

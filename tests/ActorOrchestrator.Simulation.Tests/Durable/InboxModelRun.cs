@@ -144,8 +144,15 @@ internal sealed class InboxModelRun(int seed)
                 break;
             case "crash":
                 TestMember member = _cluster.Members[_random.Next(2)];
+                long? token = (await Jobs.GetStatusAsync("a"))!.Token;
                 await _cluster.KillAsync(member);
                 await _cluster.RestartAsync(member);
+                await SettleAsync();
+                if (token != (await Jobs.GetStatusAsync("a"))!.Token)
+                {
+                    _model.ChangeOwner();
+                }
+
                 break;
         }
 
@@ -155,6 +162,11 @@ internal sealed class InboxModelRun(int seed)
     private Task PauseAsync(bool isPaused)
     {
         _model.IsPaused = isPaused;
+        if (isPaused)
+        {
+            _model.ChangeOwner();
+        }
+
         return isPaused ? Jobs.PauseAsync("a") : Jobs.ResumeAsync("a");
     }
 

@@ -227,9 +227,9 @@ public sealed class ReminderTests
         room.Handle = Mailroom.Count;
         await room.Cluster.RestartAsync(room.Cluster.Members[0]);
         await room.WaitAsync(60);
-        Assert.Equal((0, 1, 1), await room.SizeAsync());
+        Assert.Equal((0, 2, 0), await room.SizeAsync());
 
-        await room.Jobs.RetryDeadLettersAsync("a", (await room.Jobs.GetInboxAsync("a"))!.Entries[^1].Key);
+        await room.Jobs.RetryDeadLettersAsync("a", (await room.Jobs.GetInboxAsync("a"))!.Entries[0].Key);
         await room.WaitAsync(1);
 
         Assert.Equal(["first", "first"], room.Texts);

@@ -29,6 +29,9 @@ internal sealed class EntityCluster : IAsyncDisposable
 
     public Func<EntityBehavior<List<string>>, string, Task> OnAwait { get; set; } = (_, _) => Task.CompletedTask;
 
+    /// <summary>Can add further handlers.</summary>
+    public Action<EntityBehavior<List<string>>> OnActivated { get; set; } = _ => { };
+
     public int Active => _active.Count;
 
     /// <summary>In the processes that are alive.</summary>
@@ -115,6 +118,9 @@ internal sealed class EntityCluster : IAsyncDisposable
             entity.Add<Length, int>(_ => new(entity.State.Count), isAsynchronous: false);
             entity.Add<Append, int>(OnAppend, isAsynchronous: false);
             entity.Add<AppendLater, int>(OnAppendLaterAsync, isAsynchronous: true);
+            entity.RunAhead<Length>();
+            entity.RunAhead<Append>();
+            test.OnActivated(entity);
         }
 
         public Task<TurnResult> HandleAsync(Turn turn) => _entity.HandleAsync(turn);

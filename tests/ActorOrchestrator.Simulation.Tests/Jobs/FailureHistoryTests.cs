@@ -24,7 +24,8 @@ public sealed class FailureHistoryTests
         FailureHistory history = Read(cluster);
 
         Assert.Equal(
-            Enumerable.Range(4, 10).Reverse().Select(run => $"InvalidOperationException: run {run}"),
+            Enumerable.Range(4, 10).Reverse()
+                .Select(run => $"InvalidOperationException: run {run} Caused by IOException: disk"),
             history.Attempts.Select(attempt => attempt.Error));
         Assert.Equal(cluster.Members[0].Name, history.Attempts[0].Member);
         Assert.Equal(

@@ -158,7 +158,7 @@ public sealed class JobLifecycleTests
     [Fact]
     public async Task A_value_that_means_the_same_does_not_repeat_a_finished_job_and_keeps_unknown_members()
     {
-        const string Stored = """{"subject":"hello","ofAnotherVersion":7}""";
+        const string Stored = """{"subject":"hello","ofAnotherVersion":7,"@carried":["ofAnotherVersion"]}""";
         await using TestCluster cluster = await TestCluster.StartAsync(1, configure: o => o.AddJobs<Mail>("mail", job =>
         {
             _begun.Add(job.Value.Subject);

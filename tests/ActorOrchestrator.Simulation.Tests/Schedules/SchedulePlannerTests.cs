@@ -193,27 +193,43 @@ public sealed class SchedulePlannerTests
     }
 
     [Fact]
-    public void By_default_a_run_fails_after_three_days_and_the_runs_behind_it_follow()
+    public void By_default_a_run_is_retried_until_it_succeeds_and_the_runs_behind_it_follow()
     {
         Deploy("@daily");
 
-        for (int i = 0; i < 1_000 && State.History is []; i++)
+        while (_now < At("2026-01-12 00:00"))
         {
             RunNext(error: "boom");
         }
 
-        Assert.InRange(_now, At("2026-01-05 00:00"), At("2026-01-05 00:10"));
-        Assert.Equal([3, 4, 5], RunAllDue().Select(run => run.Day));
+        Assert.Equal(2, RunNext().Day);
+        Assert.Equal(Enumerable.Range(3, 10), RunAllDue().Select(run => run.Day));
     }
 
     [Fact]
-    public void By_default_a_schedule_for_every_minute_loses_no_run_in_an_outage_of_a_day()
+    public void By_default_a_schedule_for_every_minute_loses_no_run_in_an_outage_of_four_days()
     {
         Deploy("* * * * *", configure: o => o.RetryDelay = TimeSpan.FromDays(1));
-        RunNext(error: "boom");
+        for (int day = 0; day < 4; day++)
+        {
+            RunNext(error: "boom");
+        }
+
         RunNext();
 
-        Assert.Equal(24 * 60, RunAllDue().Count);
+        Assert.Equal(4 * 24 * 60, RunAllDue().Count);
+    }
+
+    [Fact]
+    public void A_new_owner_tries_a_failing_run_at_once_without_using_up_its_attempts()
+    {
+        Deploy("@daily", configure: o => (o.RetryDelay, o.MaxAttempts) = (TimeSpan.FromHours(1), 2));
+        RunNext(error: "boom");
+
+        Deploy("@daily", configure: o => (o.RetryDelay, o.MaxAttempts) = (TimeSpan.FromHours(1), 2));
+        RunNext(error: "boom");
+
+        Assert.Equal((At("2026-01-02 00:00"), At("2026-01-02 01:00")), (_now, State.Run?.RetryAt));
     }
 
     [Fact]

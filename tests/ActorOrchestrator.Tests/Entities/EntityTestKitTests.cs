@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using ActorOrchestrator.Activations;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Jobs;
@@ -75,7 +74,7 @@ public sealed class EntityTestKitTests()
     {
         var reply = ByteString.CopyFromUtf8($"={type}\n{(type.Contains('[', StringComparison.Ordinal) ? "[]" : "{}")}");
 
-        Assert.Throws<JobException>(() => StoredReply.ReadNamed(reply, new Envelopes([]), [typeof(int).Assembly]));
+        Assert.Throws<JobException>(() => new ReplyReader(new([]), typeof(int).Assembly).Read<object>(reply));
     }
 
     [Fact]

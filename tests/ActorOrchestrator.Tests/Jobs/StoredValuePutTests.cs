@@ -3,7 +3,7 @@ using ActorOrchestrator.Testing.Clusters;
 namespace ActorOrchestrator.Tests.Jobs;
 
 /// <summary>
-/// Goal: a put that repairs a value repeats a finished job only if it changes the value; a doubt is logged.
+/// Goal: a put that repairs a value repeats a finished job only if it changes the value.
 /// Method: a simulated cluster, with the value of an earlier version.
 /// </summary>
 public sealed class StoredValuePutTests
@@ -33,7 +33,7 @@ public sealed class StoredValuePutTests
     }
 
     [Fact]
-    public async Task A_possible_rename_that_a_default_hides_is_named_in_one_warning()
+    public async Task A_job_does_not_run_with_the_default_of_a_member_that_may_have_been_renamed()
     {
         await using TestCluster cluster = await TestCluster.StartAsync(1, configure: o => o
             .AddJobs<Signed>("mail", _ => Task.CompletedTask));
@@ -44,11 +44,10 @@ public sealed class StoredValuePutTests
         });
 
         await old.Jobs<OldMail>().PutAsync("x", new OldMail("hello", "note"));
-        await old.Jobs<OldMail>().PutAsync("y", new OldMail("hello", "note"));
-        await old.Jobs<OldMail>().WaitAsync("y");
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(5));
 
-        string warning = $"{Assert.Single(cluster.Log, line => line.EventId == 315)}";
-        Assert.Contains("lacks footer and has the unknown member note", warning, StringComparison.Ordinal);
+        string? error = (await old.Jobs<OldMail>().GetStatusAsync("x"))!.LastError;
+        Assert.Contains("lacks footer and has the unknown member note", error, StringComparison.Ordinal);
     }
 
     private sealed record Signed(string Subject, string Footer = "");

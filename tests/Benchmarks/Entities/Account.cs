@@ -38,5 +38,10 @@ internal sealed class Account : EntityActor<Balance>
             // The check is last, so that a refusal has something to roll back.
             return State.Cents >= -Overdraft ? State : throw new InvalidOperationException($"Overdrawn: {State}.");
         });
+        RunAhead<Transfer>();
+        if (Id is DepositLoad.AccountThatRunsAhead)
+        {
+            RunAhead<Deposit>();
+        }
     }
 }

@@ -7,6 +7,7 @@ internal enum Workload
 {
     HundredAccounts,
     HotAccount,
+    HotAccountThatRunsAhead,
     NewAccounts,
 }
 
@@ -16,6 +17,7 @@ internal enum Workload
 internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string, Task<long>> readStored)
 {
     public const int Callers = 64;
+    public const string AccountThatRunsAhead = "hot-ahead";
 
     private const int NewAccountsPerRound = 2_500;
 
@@ -41,6 +43,7 @@ internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string,
             {
                 Workload.HundredAccounts => RateAsync(OneOfHundred, RoundTime),
                 Workload.HotAccount => RateAsync(_ => "hot", RoundTime),
+                Workload.HotAccountThatRunsAhead => RateAsync(_ => AccountThatRunsAhead, RoundTime),
                 _ => RateAsync(call => $"new{round}-{call}", TimeSpan.MaxValue, NewAccountsPerRound),
             }));
         }

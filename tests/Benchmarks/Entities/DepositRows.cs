@@ -11,7 +11,8 @@ internal sealed class DepositRows
     private static readonly Target[] Targets =
     [
         new(Workload.HundredAccounts, "100 accounts", Embedded: 1.3, Etcd: 0.6),
-        new(Workload.HotAccount, "one hot account", Embedded: 5, Etcd: 2.5),
+        new(Workload.HotAccount, "one hot account", Embedded: 0.5, Etcd: 0.25),
+        new(Workload.HotAccountThatRunsAhead, "the same with RunAhead", Embedded: 5, Etcd: 2.5),
         new(Workload.NewAccounts, "new accounts", Embedded: 2, Etcd: 1),
     ];
 

@@ -16,7 +16,7 @@ namespace ActorOrchestrator.ChangeCapture.Handlers;
 internal sealed class ChangeCodec<T> : ICodec<Change<T>>
     where T : class
 {
-    private readonly CheckedJson<Change<T>> _objects = new(isMessage: true);
+    private readonly CheckedJson<Change<T>> _objects = new(JsonRole.Report);
     private readonly ConditionalWeakTable<ChangeTable, Layout> _layouts = [];
     private readonly ConcurrentDictionary<string, ChangeTable> _tables = new(StringComparer.Ordinal);
 

@@ -22,10 +22,6 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public bool IsExempt { get; init; }
 
-    /// <summary>Whether the caller of an entity does not know the type of the reply.</summary>
-    [JsonIgnore]
-    public bool WantsReplyType { get; init; }
-
     /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
     [JsonIgnore]
     public bool KeepsOrder { get; init; }

@@ -42,7 +42,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
                 "AO-JOB-0320", $"{name} is not registered. Call o.AddMessage<{name}>() in every process.");
         }
 
-        return Pack(to, message, codec);
+        return Pack(to, message, to == JobAddress.None ? codec.ForReplies : codec);
     }
 
     /// <summary>Packs a command for a job or an entity. An entity's handlers name their types, so those need no
@@ -63,8 +63,10 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     public InputCodec CodecOf(Type type) =>
         _byType.GetValueOrDefault(type) ?? _defaults.GetOrAdd(type, MessageCodecs.DefaultOf);
 
-    public Type? FindType(string fullName) =>
-        _byType.Keys.FirstOrDefault(type => fullName.Equals(type.FullName, StringComparison.Ordinal));
+    /// <summary>A registered type, by the name of its class or else by the name that it is registered with.</summary>
+    public Type? FindType(string fullName, string name) =>
+        _byType.Keys.FirstOrDefault(type => fullName.Equals(type.FullName, StringComparison.Ordinal))
+        ?? _byName.GetValueOrDefault(name)?.Type;
 
     public static Envelope Pack(JobAddress to, object message, InputCodec codec)
     {
@@ -110,7 +112,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
             ExceptionType = failure.ExceptionType is { } type ? Shortened(type) : null,
         };
 
-        static string Shortened(string text) => text[..Math.Min(text.Length, 2_000)];
+        static string Shortened(string text) => ErrorText.Shorten(text, 2_000);
     }
 
     /// <returns>An <see cref="IDelivery"/>, or a <see cref="JobException"/> that says why there is none.</returns>
@@ -133,13 +135,13 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         try
         {
             return _byName.TryGetValue(envelope.Type, out InputCodec? codec)
-                ? codec.Read(envelope.Body)
+                ? (isReply ? codec.ForReplies : codec).Read(envelope.Body)
                 : new JobException("AO-JOB-0320", $"No message \"{envelope.Type}\" is registered here.", isReply);
         }
         catch (Exception fault)
         {
             return new JobException(
-                "AO-JOB-0320", $"{envelope.Type} cannot be decoded: {fault.Message}", isReply, fault);
+                "AO-JOB-0320", $"{envelope.Type} cannot be decoded: {ErrorText.MessageOf(fault)}", isReply, fault);
         }
     }
 }

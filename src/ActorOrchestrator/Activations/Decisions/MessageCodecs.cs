@@ -13,9 +13,14 @@ internal static class MessageCodecs
         name ??= generic is null ? typeof(T).Name : TypeNames.Of(typeof(T));
         ArgumentException.ThrowIfNullOrEmpty(name);
         codec ??= generic is null
-            ? SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true)
+            ? SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(JsonRole.Command)
             : (ICodec<T>)Activator.CreateInstance(generic.Codec.MakeGenericType(typeof(T).GenericTypeArguments))!;
-        return InputCodec.Of(name, codec) with { FindFault = FindFault, KeepsOrder = generic is { KeepsOrder: true } };
+        return InputCodec.Of(name, codec) with
+        {
+            FindFault = FindFault,
+            KeepsOrder = generic is { KeepsOrder: true },
+            ReplyCodec = codec is CheckedJson<T> ? InputCodec.Of(name, new CheckedJson<T>(JsonRole.Report)) : null,
+        };
 
         string? FindFault()
         {

@@ -17,7 +17,7 @@ internal sealed record MessageFailure(string? Outcome, string Text, string? Exce
     public const string Undelivered = "undelivered";
 
     public static MessageFailure Of(string outcome, Exception fault) =>
-        new(outcome, $"{fault.GetType().Name}: {fault.Message}", fault.GetType().FullName);
+        new(outcome, ErrorText.Of(fault), fault.GetType().FullName);
 
     public JobException ToException()
     {

@@ -14,6 +14,12 @@ internal sealed record InputCodec(
     /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
     public bool KeepsOrder { get; init; }
 
+    /// <summary>The codec for a reply of the type. See <see cref="Keys.Json.JsonRole.Report"/>.</summary>
+    public InputCodec ForReplies => ReplyCodec ?? this;
+
+    /// <summary>Null if replies are encoded like messages.</summary>
+    public InputCodec? ReplyCodec { private get; init; }
+
     /// <summary>Wraps a decoded message in the <see cref="Delivery{T}"/> of the registered type.</summary>
     public required Func<object, DeliveryTicket, IDelivery> Deliver { get; init; }
 

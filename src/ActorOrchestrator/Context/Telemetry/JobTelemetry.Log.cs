@@ -129,12 +129,6 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void InboxDeleted(string code, string job, long count);
 
     [LoggerMessage(
-        315, LogLevel.Warning,
-        "{Code} The {What} of {Job}, and perhaps of other jobs, was read with a default: {Reason}",
-        EventName = "MemberDefaulted")]
-    public partial void MemberDefaulted(string code, string what, string job, string reason);
-
-    [LoggerMessage(
         316, LogLevel.Warning, "{Code} {Message} for {Entity} has failed, and its caller gets the exception.",
         EventName = "CallFailed")]
     public partial void CallFailed(string code, string message, string entity, Exception fault);

@@ -95,7 +95,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
             Attempts = header.Attempts + 1,
             Error = "It is quarantined, because two processes in a row have crashed while its handler ran alone. "
                 + "Retry or discard it with ao inbox.",
-            RetryAt = DateTimeOffset.MaxValue,
+            RetryAt = Redelivery.Held,
         });
         var changes = new TurnChanges(turn) { Failed = held, KeepsPlace = true };
         changes.Writes[keys.Entry(held.Name)] = held.Value;
@@ -113,7 +113,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
             return changes;
         }
 
-        string error = $"{fault.GetType().Name}: {fault.Message}";
+        string error = ErrorText.Of(fault);
         StoredMessage next = Redelivery.AfterFailure(entry, error, fault is PermanentFailureException, retries, now);
         changes.Failed = next;
         string location = next.Name;

@@ -18,7 +18,8 @@ namespace ActorOrchestrator.Inboxes;
 /// reminder that waits for its retry lets commands pass, because one of them may cancel it.</para>
 /// <para>Nothing is read while a delivery is open, so a read never brings back what is being acknowledged.</para>
 /// </remarks>
-internal sealed class InboxView(InboxKeys keys, string path)
+/// <param name="failedHere">The names of the entries that this owner has delivered without success.</param>
+internal sealed class InboxView(InboxKeys keys, string path, HashSet<string> failedHere)
 {
     private const int FirstSegment = 1;
     private const int SegmentsPerRead = 2;
@@ -52,13 +53,16 @@ internal sealed class InboxView(InboxKeys keys, string path)
     {
         get
         {
-            DateTimeOffset? retryAt = _commands.First?.Value.Header?.RetryAt;
+            DateTimeOffset? retryAt = RetryAt(_commands.First?.Value);
             DateTimeOffset? lookAt = IsReminderBehindCommand ? null : _lookAt;
             return retryAt is null || lookAt < retryAt ? lookAt : retryAt;
         }
     }
 
     private bool NeedsCommands => !_isLive && _commands.Count == 0;
+
+    private DateTimeOffset? FirstReminderAt =>
+        _firstReminder is { } reminder ? RetryAt(reminder) ?? InboxKeys.TimeOf(reminder.Name) : null;
 
     // Not only the first command counts, because the clock of its sender may be ahead.
     private bool IsReminderBehindCommand =>
@@ -70,6 +74,9 @@ internal sealed class InboxView(InboxKeys keys, string path)
     /// <param name="specCreated">The create revision of the job.</param>
     public static bool Exists(IEnumerable<KeyValue> cursors, long specCreated) =>
         TailOf(cursors)?.CreateRevision > specCreated;
+
+    /// <summary>A view that knows nothing of the store.</summary>
+    public InboxView Reloaded() => new(keys, path, failedHere);
 
     public void TakeCursors(IList<KeyValue> cursors, long specCreated, long revision)
     {
@@ -123,6 +130,7 @@ internal sealed class InboxView(InboxKeys keys, string path)
     public bool OnRemoved(string name)
     {
         _removedDuringRead?.Add(name);
+        failedHere.Remove(name);
         if (name.Equals(_firstReminder?.Name, StringComparison.Ordinal))
         {
             // Later reminders may have come due while it waited for its retry.
@@ -210,7 +218,7 @@ internal sealed class InboxView(InboxKeys keys, string path)
             bool knowsFirstCommand = hasReachedTail || _commands.Count > 0;
             if (readsReminder && knowsFirstCommand && !IsReminderBehindCommand)
             {
-                _dueReminder = _firstReminder?.NotBefore <= answeredAt ? _firstReminder : null;
+                _dueReminder = FirstReminderAt <= answeredAt ? _firstReminder : null;
             }
         };
     }
@@ -251,8 +259,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
         if (replacement is null || Redelivery.IsDeadLetter(replacement))
         {
             OnRemoved(entry.Name);
+            return;
         }
-        else if (ReferenceEquals(_commands.First?.Value, entry))
+
+        failedHere.Add(replacement.Name);
+        if (ReferenceEquals(_commands.First?.Value, entry))
         {
             _commands.First!.Value = replacement;
         }
@@ -262,7 +273,10 @@ internal sealed class InboxView(InboxKeys keys, string path)
         cursors.FirstOrDefault(kv => kv.Key.Span.EndsWith("/tail"u8));
 
     private StoredMessage? ReadyCommand(DateTimeOffset now) =>
-        _commands.First?.Value is { } first && !(first.Header?.RetryAt > now) ? first : null;
+        _commands.First?.Value is { } first && !(RetryAt(first) > now) ? first : null;
+
+    private DateTimeOffset? RetryAt(StoredMessage? entry) =>
+        entry is null ? null : Redelivery.RetryAt(entry, failedHere.Contains(entry.Name));
 
     private bool NeedsReminder(DateTimeOffset now) =>
         _segment is not null && _lookAt <= now && !IsReminderBehindCommand;
@@ -289,7 +303,7 @@ internal sealed class InboxView(InboxKeys keys, string path)
     private void TakeReminder(KeyValue? first, DateTimeOffset? horizon)
     {
         _firstReminder = first is null ? null : StoredMessage.Of(keys, first);
-        _lookAt = _firstReminder?.NotBefore ?? horizon;
+        _lookAt = FirstReminderAt ?? horizon;
         _looksBeyondHorizon = first is null && horizon is not null;
         if (_heardReminderAt is { } heard)
         {

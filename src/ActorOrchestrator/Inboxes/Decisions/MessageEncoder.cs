@@ -35,7 +35,7 @@ internal sealed class MessageEncoder(int sender)
             Id = id,
             Entity = message.Entity,
             Callers = callers,
-            WantsReplyType = message.WantsReplyType,
+            WantsReplyType = callers is not null,
             KeepsOrder = message.KeepsOrder,
             Trace = message.Trace,
             TraceState = message.TraceState,

@@ -76,7 +76,7 @@ internal sealed class StoredMessage(string name, ByteString value)
         Name = Header?.Reminder,
         StoredAt = Header?.StoredAt,
         DueAt = Header?.DueAt,
-        RetryAt = Header?.RetryAt,
+        RetryAt = Header is { IsSaved: false } ? Header.RetryAt : null,
         Attempts = Header?.Attempts ?? 0,
         IsSaved = Header?.IsSaved ?? false,
         KeepsOrder = Header?.KeepsOrder ?? false,
@@ -117,12 +117,12 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>Null unless it is a call. Has the entities whose handlers wait for the reply.</summary>
     public IReadOnlyList<string>? Callers { get; init; }
 
-    /// <summary>Whether the reply must name its type, because the caller does not know it.</summary>
+    /// <summary>Whether the reply must name its type. Release 0.5.0 asks for that only in an <c>Ask</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WantsReplyType { get; init; }
 
-    /// <summary>Whether it would undo later commands if it came after them, as a change of a row does. By default it
-    /// is retried without a limit, and as a dead letter only by its key.</summary>
+    /// <summary>Whether it would undo later commands if it came after them, as a change of a row does. As a dead
+    /// letter, it is retried only by its key.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool KeepsOrder { get; init; }
 

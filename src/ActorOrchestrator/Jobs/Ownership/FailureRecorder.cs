@@ -21,7 +21,7 @@ internal sealed class FailureRecorder
             _unwritten.Dequeue();
         }
 
-        _unwritten.Enqueue(attempt with { Error = ExceptionChain.Truncate(attempt.Error, MaxErrorLength) });
+        _unwritten.Enqueue(attempt with { Error = ErrorText.Shorten(attempt.Error, MaxErrorLength) });
         _last = fault;
     }
 

@@ -11,11 +11,6 @@ internal static class CarriedMembers
     // Not "$carried": the serializer refuses unknown names with a dollar sign in polymorphic objects.
     public const string Name = "@carried";
 
-    public static IEnumerable<string> Of(JsonElement json) =>
-        json.TryGetProperty(Name, out JsonElement names) && names.ValueKind is JsonValueKind.Array
-            ? names.EnumerateArray().Select(name => name.ToString())
-            : [];
-
     /// <summary>Appends the list to an open object, behind the members that it names.</summary>
     public static void Write(IEnumerable<JsonProperty> members, IBufferWriter<byte> to)
     {

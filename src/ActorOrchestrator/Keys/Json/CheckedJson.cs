@@ -1,52 +1,39 @@
 using System.Buffers;
 using System.Reflection;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace ActorOrchestrator.Keys.Json;
 
-/// <summary>The default codec of values, checkpoints and messages: JSON, which is read back before it is stored.
-/// </summary>
+/// <summary>The default codec of states, values, checkpoints and messages: JSON, which is read back before it is
+/// stored.</summary>
 /// <remarks>System.Text.Json silently leaves out fields, and does not fill what has no public setter. A checkpoint
 /// would be saved without an error, and the job would begin at zero. So public fields count, and a value that does not
-/// come back as it was written is refused.</remarks>
-/// <param name="isMessage">See <see cref="JsonReadCheck"/>.</param>
-internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
+/// come back equal in all its fields is refused.</remarks>
+internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T>
 {
-    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
-    {
-        IncludeFields = true,
-        Converters = { new JsonStringEnumConverter() },
-    };
-
     private static readonly bool HasPrivateFields =
         typeof(T).GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Length > 0;
 
-    private readonly JsonCodec<T> _json = (JsonCodec<T>)Codec.Json<T>(Options);
-    private readonly JsonReadCheck _readCheck = new(isMessage);
+    private readonly JsonSerializerOptions _options = CheckedOptions.Of(role);
+    private readonly JsonCodec<T> _json = (JsonCodec<T>)Codec.Json<T>(CheckedOptions.Of(role));
+    private readonly JsonReadCheck _readCheck = new(role);
     private readonly Lazy<JsonShape?> _shape = new(
-        () => JsonShape.Of(Options.GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
+        () => JsonShape.Of(CheckedOptions.Of(role).GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
         LazyThreadSafetyMode.PublicationOnly);
-
-    private volatile bool _hasReportedRename;
-
-    /// <summary>Whether it also refuses <see cref="HiddenData"/>. An entity would lose that with each command, while
-    /// released jobs keep it in memory.</summary>
-    public bool RefusesHiddenData { get; init; }
 
     /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
     public static string? FindFault()
     {
         try
         {
-            JsonTypeInfo contract = Options.GetTypeInfo(typeof(T));
+            JsonTypeInfo contract = CheckedOptions.Plain.GetTypeInfo(typeof(T));
             if (contract.Kind is not JsonTypeInfoKind.Object)
             {
                 return null;
             }
 
-            if (HasPrivateFields && contract.Properties is [])
+            if (HasPrivateFields && contract.Properties is [{ Name: DefaultMembers.Name }])
             {
                 return "none of its members is public";
             }
@@ -75,16 +62,15 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
 
     public void Write(T value, IBufferWriter<byte> to)
     {
-        byte[] written, again;
-        T read;
+        byte[] written;
+        JsonLoss? loss;
         try
         {
-            written = JsonSerializer.SerializeToUtf8Bytes(value, Options);
-            read = _json.Read(written);
-            again = JsonSerializer.SerializeToUtf8Bytes(read, Options);
+            written = JsonSerializer.SerializeToUtf8Bytes(value, _options);
+            loss = FindLoss(value, _json.Read(written));
         }
         catch (Exception fault) when (fault is JsonException or NotSupportedException or InvalidOperationException
-            or FormatException or ArgumentException)
+            or FormatException or ArgumentException or InsufficientExecutionStackException)
         {
             // The serializer puts the path at the end of its message.
             string text = fault.Message;
@@ -95,13 +81,6 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
                 fault);
         }
 
-        JsonLoss? loss = JsonWriteCheck.FindUnwritten(value, typeof(T), _shape.Value, Options);
-        if (loss is null && !written.AsSpan().SequenceEqual(again))
-        {
-            loss = JsonWriteCheck.FindDifference(JsonElement.Parse(written), JsonElement.Parse(again));
-        }
-
-        loss ??= RefusesHiddenData ? HiddenData.Find(value, read, _shape.Value) : null;
         if (loss is not null)
         {
             throw Refusal(loss.ToString(), cause: null);
@@ -110,22 +89,12 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
         to.Write(written);
     }
 
-    public T Read(ReadOnlySpan<byte> from) =>
-        _readCheck.Find(from, _shape.Value) is { } loss ? throw new FormatException(loss.ToString()) : _json.Read(from);
-
-    /// <summary>Finds a possible rename that <see cref="Read"/> accepts. It is reported once, not for each job.
-    /// </summary>
-    public JsonLoss? FindUnreportedRename(ReadOnlySpan<byte> from)
+    public T Read(ReadOnlySpan<byte> from) => _readCheck.Find(from, _shape.Value) switch
     {
-        var check = new JsonReadCheck(isMessage: false) { SuspectsAll = true };
-        if (_hasReportedRename || check.Find(from, _shape.Value) is not { } rename)
-        {
-            return null;
-        }
-
-        _hasReportedRename = true;
-        return rename;
-    }
+        null => _json.Read(from),
+        { IsUnknownMember: true } loss when role is JsonRole.Command => throw new UnknownMemberException($"{loss}"),
+        var loss => throw new FormatException($"{loss}"),
+    };
 
     /// <summary>Reads a value as if no member had been renamed.</summary>
     public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(from);
@@ -135,4 +104,16 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
 
     private static JobException Refusal(string why, Exception? cause) => new(
         "AO-JOB-0303", $"{TypeNames.Of(typeof(T))} does not survive as JSON: {why} Or pass a codec.", cause: cause);
+
+    private JsonLoss? FindLoss(T value, T again)
+    {
+        if (FieldComparison.Find(value, again, typeof(T)) is null)
+        {
+            return null;
+        }
+
+        // Writing the value has run its getters, which may have filled lazy fields. The copy gets the same chance.
+        _ = JsonSerializer.SerializeToUtf8Bytes(again, _options);
+        return FieldComparison.Find(value, again, typeof(T));
+    }
 }

@@ -3,59 +3,59 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace ActorOrchestrator.Keys.Json;
 
-/// <summary>Finds a member that the serializer would fill with zero or null in place of stored data. Pure.</summary>
-/// <remarks>A rename looks like one member that is missing and another that is unknown. Either alone is an addition or
-/// a removal. The scan only counts the members of each object, and parses an object only if it lacks some.</remarks>
-/// <param name="isMessage">A message is deleted when it has been handled, so it cannot keep what was not read.</param>
-internal sealed class JsonReadCheck(bool isMessage)
+/// <summary>Finds stored data that the serializer would skip, or replace with zero or null. Pure.</summary>
+/// <remarks>A rename looks like one member that is missing and another that is not read. Either alone is an addition or
+/// a removal. The scan only counts the members of each object, and parses an object only if they do not add up.
+/// </remarks>
+internal sealed class JsonReadCheck(JsonRole role)
 {
-    private static readonly Type[] StringTypes =
-    [
-        typeof(string), typeof(char), typeof(byte[]), typeof(Guid), typeof(Uri), typeof(TimeSpan), typeof(DateTime),
-        typeof(DateTimeOffset), typeof(DateOnly), typeof(TimeOnly),
-    ];
-
-    /// <summary>Whether any unknown member counts as an old name. That is enough for a warning, but not for a refusal.
-    /// </summary>
-    public bool SuspectsAll { get; init; }
-
     public JsonLoss? Find(ReadOnlySpan<byte> json, JsonShape? shape)
     {
         var reader = new Utf8JsonReader(json);
         return shape is { HasObjects: true } && reader.Read() ? InValue(ref reader, shape) : null;
     }
 
-    /// <summary>Whether the member can have written a JSON value of this kind; true if that is unknown.</summary>
-    private static bool CanWrite(JsonMember member, JsonValueKind kind)
+    private static IEnumerable<string> NamesIn(JsonElement json, string list) =>
+        json.TryGetProperty(list, out JsonElement names) && names.ValueKind is JsonValueKind.Array
+            ? names.EnumerateArray().Select(name => name.ToString())
+            : [];
+
+    /// <summary>The names of the stored members whose data does not reach the object.</summary>
+    private static IEnumerable<string> FindUnread(JsonElement json, JsonShape shape, string? discriminator)
     {
-        JsonPropertyInfo property = member.Property;
-        Type type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
-        if (kind is JsonValueKind.Null)
+        HashSet<string?> explained = [discriminator, CarriedMembers.Name, .. NamesIn(json, CarriedMembers.Name)];
+        JsonElement? computed = null;
+        foreach (JsonProperty stored in json.EnumerateObject().Where(stored => !explained.Contains(stored.Name)))
         {
-            return property.IsGetNullable;
+            JsonMember? member = shape.Find(stored.Name);
+            if (member is null ? !shape.KeepsUnknown : member.IsComputed && !IsComputedAgain(member, stored.Value))
+            {
+                yield return stored.Name;
+            }
         }
 
-        if (member.Shape is { } shape)
+        // After a rename, the old name often stays as a computed property. It is known, but nothing reads its data.
+        bool IsComputedAgain(JsonMember member, JsonElement stored)
         {
-            return kind == (shape.Kind is JsonTypeInfoKind.Enumerable ? JsonValueKind.Array : JsonValueKind.Object);
+            computed ??= JsonSerializer.SerializeToElement(json.Deserialize(shape.Contract), shape.Contract);
+            return computed.Value.TryGetProperty(member.Property.Name, out JsonElement again)
+                && JsonElement.DeepEquals(stored, again);
+        }
+    }
+
+    private static string HowToDeclareRemoval(string name, JsonShape shape)
+    {
+        string type = TypeNames.Of(shape.Contract.Type);
+        if (shape.Find(name) is not null)
+        {
+            return $"If {name} is only computed, mark it with [JsonIgnore] in {type}.";
         }
 
-        if (property.CustomConverter is not null || property.NumberHandling is not null)
-        {
-            return true;
-        }
-
-        if (type.IsEnum || StringTypes.Contains(type))
-        {
-            return kind is JsonValueKind.String;
-        }
-
-        return Type.GetTypeCode(type) switch
-        {
-            TypeCode.Object => true,
-            TypeCode.Boolean => kind is JsonValueKind.True or JsonValueKind.False,
-            _ => kind is JsonValueKind.Number,
-        };
+        bool isIdentifier = name.Length > 0 && char.IsLetter(name[0]) && name.All(char.IsLetterOrDigit);
+        string line = isIdentifier
+            ? $"[JsonIgnore] public object? {char.ToUpperInvariant(name[0])}{name[1..]} => null;"
+            : $"[JsonIgnore, JsonPropertyName(\"{name}\")] public object? Removed => null;";
+        return $"If {name} was removed, add this line to {type}: {line}";
     }
 
     private JsonLoss? InValue(ref Utf8JsonReader json, JsonShape? shape)
@@ -110,6 +110,7 @@ internal sealed class JsonReadCheck(bool isMessage)
         JsonShape shape = declared;
         int next = 0;
         int found = 0;
+        bool mayHaveUnread = false;
         while (json.Read() && json.TokenType is JsonTokenType.PropertyName)
         {
             // The serializer insists that the discriminator comes first.
@@ -121,77 +122,60 @@ internal sealed class JsonReadCheck(bool isMessage)
             }
 
             JsonMember? member = shape.Find(ref json, ref next) ?? shape.Find(json.GetString()!);
-            if (member is null && isMessage && !shape.KeepsUnknown && json.ValueTextEquals("$type"u8))
+            if (member is null && role is not JsonRole.Stored && !shape.KeepsUnknown && json.ValueTextEquals("$type"u8))
             {
                 return new JsonLoss(
                     $"has a derived type. Declare it with [JsonDerivedType] on {TypeNames.Of(shape.Contract.Type)}.");
             }
 
             json.Read();
-            if (InValue(ref json, member?.StoredShape) is { } loss)
+            if (InValue(ref json, member is { IsRestored: true } ? member.StoredShape : null) is { } loss)
             {
                 return loss.InMember(member!.Property.Name);
             }
 
-            if (member is { IsAlwaysStored: true })
+            mayHaveUnread |= member is null or { IsComputed: true };
+            if (member is { IsRestored: true })
             {
                 found++;
             }
         }
 
-        return found == shape.AlwaysStored.Length
+        bool isComplete = found == shape.Restored.Length;
+        bool isHarmless = role switch
+        {
+            JsonRole.Stored => isComplete || !mayHaveUnread,
+            JsonRole.Command => isComplete && !mayHaveUnread,
+            _ => isComplete,
+        };
+        return isHarmless ? null : InChangedObject(JsonElement.ParseValue(ref start), shape, declared.Discriminator);
+    }
+
+    private JsonLoss? InChangedObject(JsonElement json, JsonShape shape, string? discriminator)
+    {
+        string[] defaults = [.. NamesIn(json, DefaultMembers.Name)];
+        IEnumerable<string> known = json.EnumerateObject().Select(stored => stored.Name).Concat(defaults);
+        JsonMember[] missing = [.. shape.Restored.Except(known.Select(shape.Find).OfType<JsonMember>())];
+        IEnumerable<string> unread = FindUnread(json, shape, discriminator);
+        if (missing is [var first, ..] && unread.FirstOrDefault() is { } old)
+        {
+            string reason = $"lacks {first.Property.Name} and has the unknown member {old}. If the member was renamed, "
+                + $"keep its stored name with [property: JsonPropertyName(\"{old}\")]. "
+                + HowToDeclareRemoval(old, shape);
+            return new JsonLoss(reason) { IsUnknownMember = true };
+        }
+
+        if (role is JsonRole.Command && unread.Except(defaults, StringComparer.Ordinal).FirstOrDefault() is { } used)
+        {
+            string reason = $"has the member {used}, which {TypeNames.Of(shape.Contract.Type)} lacks in this version. "
+                + $"Deploy a version that has it. {HowToDeclareRemoval(used, shape)}";
+            return new JsonLoss(reason) { IsUnknownMember = true };
+        }
+
+        JsonMember? needed = Array.Find(missing, member => member is { IsNeededValue: true, IsConditional: false });
+        return role is JsonRole.Stored || needed is null
             ? null
-            : InIncompleteObject(JsonElement.ParseValue(ref start), shape, declared.Discriminator);
-    }
-
-    private JsonLoss? InIncompleteObject(JsonElement json, JsonShape shape, string? discriminator)
-    {
-        HashSet<string?> explained = [discriminator, CarriedMembers.Name, .. CarriedMembers.Of(json)];
-        JsonProperty[] unknown =
-        [
-            .. from stored in json.EnumerateObject()
-               where !shape.KeepsUnknown && shape.Find(stored.Name) is null
-               where !stored.Name.StartsWith('$') && !explained.Contains(stored.Name)
-               select stored,
-        ];
-        HashSet<JsonMember?> present = [.. json.EnumerateObject().Select(stored => shape.Find(stored.Name))];
-        foreach (JsonMember missing in shape.AlwaysStored.Where(member => !present.Contains(member)))
-        {
-            string name = missing.Property.Name;
-            if (FindOldName(missing, unknown) is { } old)
-            {
-                return new JsonLoss(
-                    $"lacks {name} and has the unknown member {old}. If the member was renamed, keep its stored name "
-                    + $"with [JsonPropertyName(\"{old}\")]. If {old} was removed, declare it as a property with "
-                    + "[JsonIgnore].");
-            }
-
-            if (isMessage && missing.IsNeededValue)
-            {
-                return new JsonLoss($"lacks {name}. If the member is new, give its constructor parameter a default.");
-            }
-        }
-
-        return null;
-    }
-
-    private string? FindOldName(JsonMember missing, JsonProperty[] unknown)
-    {
-        if (SuspectsAll)
-        {
-            return unknown.Length > 0 ? unknown[0].Name : null;
-        }
-
-        // Released programs declare a member as new by such a default. The unknown member stays in the JSON.
-        if (!isMessage && missing.Property.AssociatedParameter is { HasDefaultValue: true })
-        {
-            return null;
-        }
-
-        string? ofSameKind = unknown.Where(stored => CanWrite(missing, stored.Value.ValueKind))
-            .Select(stored => stored.Name).FirstOrDefault();
-        bool isNeeded = missing.IsNeededValue
-            || (isMessage && missing.Property.AssociatedParameter is { HasDefaultValue: false });
-        return ofSameKind is null && isNeeded && unknown.Length > 0 ? unknown[0].Name : ofSameKind;
+            : new JsonLoss(
+                $"lacks {needed.Property.Name}. If the member is new, give its constructor parameter a default.");
     }
 }

@@ -45,7 +45,7 @@ internal sealed class JsonShape
            },
     ];
 
-    public JsonMember[] AlwaysStored => field ??= Array.FindAll(Members, member => member.IsAlwaysStored);
+    public JsonMember[] Restored => field ??= Array.FindAll(Members, member => member.IsRestored);
 
     /// <summary>The member that tells the elements of a list apart: the one named id, or else the first, if that is a
     /// text, a <see cref="Guid"/>, or has a name such as orderId. Null if there is none.</summary>
@@ -150,8 +150,11 @@ internal sealed class JsonMember(JsonPropertyInfo property, JsonShape? shape)
 
     public bool IsRestored => IsRead || (IsPopulated && Shape is not null && property.Get is not null);
 
-    /// <summary>Whether it is restored, and has no condition under which it is left out of the JSON.</summary>
-    public bool IsAlwaysStored => IsRestored && property.ShouldSerialize is null;
+    /// <summary>Whether it is written, and skipped when it is read.</summary>
+    public bool IsComputed => !IsRestored && property is { Get: not null, Name: not DefaultMembers.Name };
+
+    /// <summary>Whether it has a condition under which it is left out of the JSON.</summary>
+    public bool IsConditional => property.ShouldSerialize is not null;
 
     /// <summary>Whether it is of a value type, and its constructor has no default for it.</summary>
     public bool IsNeededValue { get; } = IsValueParameter(property);

@@ -59,7 +59,7 @@ internal static class InboxAlerts
     {
         InboxStatus worst = inboxes.MinBy(inbox => inbox.FailingSince)!;
         string text = inboxes.Length == 1
-            ? $"A delivery keeps failing, and is retried: {worst.LastError}"
+            ? $"A delivery keeps failing, and later ones wait: {worst.LastError}"
             : $"Deliveries keep failing in {CountOf(inboxes.Length, "job")}, such as {worst.Id}: {worst.LastError}";
         return new Alert(Severity.Error, Area.Job, SubjectOf(inboxes), text)
         {

@@ -94,8 +94,9 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0320",
             "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
-            "Only registered types travel, so that a name from etcd never chooses a class.",
-            "Call o.AddMessage<T>() for messages and replies, in every process."),
+            "Only registered types travel to jobs, so that a name from etcd never chooses a class. Or an entity has no "
+                + "handler for the command, or has replied with another type than its caller asked for.",
+            "Do what the message says. For jobs, call o.AddMessage<T>() for messages and replies, in every process."),
         new(
             "AO-JOB-0321",
             "A message was not delivered.",
@@ -128,12 +129,13 @@ internal static class JobCatalogue
             "Its handler threw, timed out, is missing or did not acknowledge it, its type cannot be decoded, or its "
                 + "save was refused.",
             "Fix the error that the message names. It is retried with exponential backoff, and later messages of the "
-                + "job wait for it. To end the wait, run ao inbox retry --now, or ao inbox discard --key."),
+                + "job wait for it. To end the wait, run ao inbox retry --now, or ao inbox discard --key. If its "
+                + "handler has saved, only ao inbox retry --key delivers it again."),
         new(
             "AO-JOB-0332",
             "A durable command or a reminder has become a dead letter.",
-            "Its delivery has failed JobOptions.MaxDeliveries times or permanently, or its handler has saved without "
-                + "acknowledging it. It is kept, and later commands are delivered.",
+            "Its handler has thrown a PermanentFailureException, or MaxDeliveries is set and allows no further "
+                + "attempt. It is kept, and later commands are delivered.",
             "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
         new(
             "AO-JOB-0333",
@@ -169,7 +171,7 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",
-            "Its code threw or timed out. By default it is retried for three days, and later runs wait behind it.",
+            "Its code threw or timed out. By default it is retried until it succeeds, and later runs wait behind it.",
             "Fix the error that ao schedule show prints. If the run is recorded as failed, repeat it with ao schedule "
                 + "retry."),
         new(

@@ -15,13 +15,9 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     public const int MaxCounted = 100_000;
     public const int MaxErrorLength = 300;
 
-    // More than a schedule for every minute has while one run is retried.
-    private const int MaxBehindFailure = 5_000;
-
     // Longer than a failover takes, so that one alone makes no run count as missed.
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan RetryPeriod = TimeSpan.FromDays(3);
 
     private readonly CronTimetable _timetable = CronTimetable.Parse(schedule.Expression, schedule.TimeZone);
 
@@ -34,6 +30,13 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     public ScheduleState Adopt(ScheduleState? stored, DateTimeOffset now)
     {
         ScheduleState state = stored ?? new(ScheduleState.Format, "", "", now, DateTimeOffset.MaxValue);
+
+        // A deploy may have fixed a failing run, so it is tried at once. That attempt does not use up MaxAttempts.
+        if (state.Run is { } failing && failing.RetryAt > now)
+        {
+            int failures = Options.HasMaxAttempts ? failing.Failures - 1 : failing.Failures;
+            state = state with { Run = failing with { RetryAt = now, Failures = failures } };
+        }
 
         // In some zones, release 0.4.0 has stored a next run that it had handled already.
         bool isDue = state.NextRunAt <= now && state.NextRunAt > state.HandledUntil;
@@ -124,9 +127,8 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
             DateTimeOffset retryAt = now + Backoff.Doubled(Options.RetryDelay, longest, run.Failures);
             DateTimeOffset since = run is { Failures: > 0, FailingSince: { } first } ? first : now;
             run = run with { Failures = run.Failures + 1, FailingSince = since };
-            bool hasRetries = Options.HasMaxAttempts ? run.Failures < Options.MaxAttempts : now - since < RetryPeriod;
             ScheduleState waiting = HandleOverlap(state with { Run = run with { RetryAt = retryAt } }, run, now);
-            if (hasRetries && MayRetryAt(waiting, retryAt))
+            if (run.Failures < Options.MaxAttempts && MayRetryAt(waiting, retryAt))
             {
                 return waiting;
             }
@@ -167,7 +169,7 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 
     private static string? Shorten(string? error) =>
-        error is null ? null : ExceptionChain.Truncate(error, MaxErrorLength);
+        error is null ? null : ErrorText.Shorten(error, MaxErrorLength);
 
     private ScheduleState BeginAttempt(ScheduleState state, OpenRun run, DateTimeOffset now) => state with
     {
@@ -220,12 +222,18 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
             return state;
         }
 
+        // Occurrences behind a failing run all wait, however long it has failed. They take no room in the checkpoint.
         bool runsAll = Options.Missed is MissedRuns.RunAll;
-        if (runsAll || state.NextRunAt <= state.QueuedUntil)
+        bool isQueued = state.NextRunAt <= state.QueuedUntil;
+        if (isQueued && Options.QueuesBehindFailures && Options.Overlap is not OverlappingRuns.Queue)
+        {
+            return state;
+        }
+
+        if (runsAll || isQueued)
         {
             DateTimeOffset until = runsAll || now < state.QueuedUntil ? now : state.QueuedUntil!.Value;
-            int limit = runsAll || Options.Overlap is OverlappingRuns.Queue ? MaxBacklog : MaxBehindFailure;
-            DateTimeOffset oldest = OccurrencesOf(state).EarliestOfLast(limit, state.NextRunAt, until);
+            DateTimeOffset oldest = OccurrencesOf(state).EarliestOfLast(MaxBacklog, state.NextRunAt, until);
             return Skip(state, oldest.AddSeconds(-1), "too many runs were waiting");
         }
 

@@ -32,6 +32,11 @@ public sealed class StoredDataTests
         Refused<Settable<bool>>("""{"ROW":7,"old":true}""");
         Refused<Settable<DayOfWeek>>("""{"row":7,"old":"Monday"}""");
         Refused<Settable<int[]>>("""{"row":7,"old":[1]}""");
+        Refused<Settable<long>>("""{"row":7,"old":"900"}""");
+        Refused<Positional<Pair?>>(Old);
+        Refused<Optional>(Old);
+        Refused<Conditional>(Old);
+        Refused<Aliased>(Old);
         Refused<Populated>("""{"old":[1]}""");
         Refused<Dictionary<string, Pair?[]>>($$"""{"a":[null,{{Old}}]}""", "$.a[1]");
         Refused<(int, Pair)>($$"""{"item1":1,"item2":{{Old}}}""", "$.item2");
@@ -43,14 +48,21 @@ public sealed class StoredDataTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Members_can_be_added_and_removed(bool isMessage)
+    public void Members_can_be_added(bool isMessage)
     {
         Assert.Equal(new Optional(7), Read<Optional>("""{"row":7}""", isMessage));
-        Assert.Equal(new Optional(7), Read<Optional>("""{"row":7,"note":"x"}""", isMessage));
-        Assert.Equal(7, Read<Settable<int>>("""{"row":7,"note":"x"}""", isMessage).Row);
         Assert.Null(Read<Positional<int?>>("""{"row":7}""", isMessage).Item);
-        Assert.Equal(new Cursor(7), Read<Cursor>(Old, isMessage));
-        Assert.Equal(new Conditional(7, 0), Read<Conditional>(Old, isMessage));
+        Assert.Equal(new Conditional(7, 0), Read<Conditional>("""{"row":7}""", isMessage));
+        Assert.Equal(new Aliased(7), Read<Aliased>("""{"row":7,"old":0}""", isMessage));
+    }
+
+    [Fact]
+    public void A_member_that_was_left_out_is_not_taken_for_the_new_name_of_one_that_was_added()
+    {
+        string newer = Write(new ConditionalAndOld(7, 0, 900)).ToStringUtf8();
+
+        Assert.Equal("""{"row":7,"old":900,"@defaults":["item"]}""", newer);
+        Assert.Equal("""{"row":7,"old":900,"@defaults":["item"],"@carried":["old"]}""", Resave<Conditional>(newer));
     }
 
     [Theory]
@@ -65,11 +77,10 @@ public sealed class StoredDataTests
     [Fact]
     public void A_message_is_refused_where_a_checkpoint_keeps_the_rest()
     {
-        Unreadable<Positional<Pair?>>(Old, isMessage: true, $"$ {Renamed}");
-        Unreadable<Optional>(Old, isMessage: true, $"$ {Renamed}");
+        Unreadable<Cursor[]>($"[{Old}]", isMessage: true, "$[0] has the member old, which Cursor lacks");
         Unreadable<Positional<int>>("""{"row":7}""", isMessage: true, "$ lacks item.");
         Unreadable<Cursor>("""{"$type":"paged","row":7,"page":1}""", isMessage: true, "$ has a derived type");
-        Assert.Equal("""{"row":7,"old":900,"item":1,"@carried":["old"]}""", Resave<Optional>(Old));
+        Assert.Equal("""{"row":7,"old":900,"@carried":["old"]}""", Resave<Cursor>(Old));
     }
 
     [Fact]
@@ -110,18 +121,19 @@ public sealed class StoredDataTests
         Unwritable(new Memory<Cursor>([paged]), "$[0] has");
         Unwritable<Known>(new WithCursor(paged), "$.cursor has");
         Unwritable(new Positional<object>(1, paged), "$.item has");
-        Unwritable<object[]>([1, new List<Paged> { paged }], "$[1][0] has");
+        Unwritable<object?[]>([null, new List<Paged> { paged }], "$[1] has");
+        Unwritable(new Dictionary<string, object> { ["vip"] = true }, "$.vip has the type Boolean");
         Unwritable(new Positional<IEquatable<Cursor>>(1, paged), "$.item");
     }
 
     [Fact]
     public void A_member_that_does_not_come_back_is_named()
     {
-        Unwritable<Counter[]>([new(), new Counter().Increment()], "$[1].count comes back");
-        Unwritable(new Counter { Seen = { 1 } }, "$.seen comes back");
+        Unwritable<Counter[]>([new(), new Counter().Increment()], "$[1].count would not come back");
+        Unwritable(new Counter { Seen = { 1 } }, "$.seen would not come back");
         Unwritable(new Positional<Stack<int>>(1, new([1, 2])), "$.item[0] comes back");
-        Unwritable<Opaque[]>([new() { Cents = 1 }], "$[0] is empty");
-        Unwritable(new Basket { Discount = 1 }, "its member Discount");
+        Unwritable<Opaque[]>([new() { Cents = 1 }], "$[0].cents would not come back");
+        Unwritable(new Basket { Discount = 1 }, "$.discount is not stored");
     }
 
     [Fact]
@@ -132,7 +144,7 @@ public sealed class StoredDataTests
         Accepted(new Populated { Item = { 1 } });
         Accepted(new Conditional(1, 0));
         Accepted(Enumerable.Range(1, 2).Select(row => new Cursor(row)));
-        Accepted<object?[]>([1, "a", null, new { Row = 1 }, new List<int> { 1 }, JsonElement.Parse(Old)]);
+        Accepted<object?[]>([null, JsonElement.Parse(Old)]);
         Accepted((ImmutableArray.Create(new Pair(1, 2)), new SortedSet<int> { 1 }, KeyValuePair.Create(1, 2)));
 
         static void Accepted<T>(T value) =>
@@ -150,7 +162,7 @@ public sealed class StoredDataTests
         .ToStringUtf8();
 
     private static void Unreadable<T>(string json, bool isMessage, string why) => Assert.StartsWith(
-        why, Assert.Throws<FormatException>(() => Read<T>(json, isMessage)).Message, StringComparison.Ordinal);
+        why, Assert.ThrowsAny<FormatException>(() => Read<T>(json, isMessage)).Message, StringComparison.Ordinal);
 
     private static void Unwritable<T>(T value, string why) =>
         Assert.Contains(why, Assert.Throws<JobException>(() => Write(value)).Message, StringComparison.Ordinal);
@@ -169,6 +181,14 @@ public sealed class StoredDataTests
 
     private sealed record Conditional(
         int Row, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int Item);
+
+    private sealed record ConditionalAndOld(
+        int Row, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int Item, int Old);
+
+    private sealed record Aliased(int Row, int Item = 0)
+    {
+        public int Old => Item;
+    }
 
     [JsonDerivedType(typeof(WithPair), "pair")]
     [JsonDerivedType(typeof(WithCursor), 2)]

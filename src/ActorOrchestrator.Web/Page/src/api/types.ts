@@ -329,6 +329,7 @@ export interface InboxEntryInfo {
   retryAt: string | null
   runningSince: string | null
   lastError: string | null
+  isSaved: boolean
   body: JobText
 }
 

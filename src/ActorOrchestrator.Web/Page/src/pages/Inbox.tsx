@@ -50,7 +50,7 @@ const error: EntryColumn = {
   name: 'Last error',
   kind: 'prose',
   value: (entry) => entry.lastError,
-  cell: (entry) => entry.lastError && shortened(entry.lastError, 500),
+  cell: (entry) => entry.lastError && shortened(entry.lastError, 1000),
 }
 
 const columns: Record<InboxEntryState, EntryColumn[]> = {
@@ -85,6 +85,9 @@ export function Inbox({ job }: { job: Pick<JobInfo, 'kind' | 'id'> }) {
     <>
       {entry.retryAt && (
         <Command label="Retry now" of={nameOf(entry)} route={withQuery('jobs/inbox/retry-now', name)} />
+      )}
+      {entry.isSaved && entry.lastError && (
+        <Command label="Retry" of={nameOf(entry)} route={withQuery('jobs/inbox/retry', { ...name, entry: entry.key })} />
       )}
       <Command
         label={entry.state === 'reminder' ? 'Cancel reminder' : 'Discard'}
