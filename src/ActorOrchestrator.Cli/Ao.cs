@@ -115,7 +115,7 @@ internal static class Ao
 
         foreach (string ignored in globals.Sources(parsed, shell).ProfileFaults())
         {
-            await shell.Error.WriteLineAsync(Escapes.Controls(ignored));
+            await shell.Error.WriteLineAsync(UserText.Escape(ignored));
         }
 
         return await verb.RunAsync(new Call(parsed, globals.Read(parsed, shell), shell), stop);

@@ -69,7 +69,7 @@ public sealed class FaultTests
     {
         AoOnModel.Result answer = new AoOnModel().Run("kv", "get", "/a", "/b", "\e[2Jgone\r\nAO-ETC-0000  forged");
 
-        Assert.Contains("\\x1b[2Jgone\\r\\nAO-ETC-0000", answer.Error, StringComparison.Ordinal);
+        Assert.Contains("\\x1b[2Jgone\\x0d\\x0aAO-ETC-0000", answer.Error, StringComparison.Ordinal);
         Assert.DoesNotContain('\e', answer.Error);
         Assert.DoesNotContain('\r', answer.Error);
     }

@@ -69,7 +69,7 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
     {
         if (settings.Output is OutputFormat.Table)
         {
-            shell.Error.WriteLine(Escapes.Lines(text));
+            shell.Error.WriteLine(UserText.EscapeLines(text));
         }
     }
 

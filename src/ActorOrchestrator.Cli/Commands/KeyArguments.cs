@@ -56,14 +56,14 @@ internal sealed class KeyArguments
     /// <summary>How people read a range.</summary>
     public static string Text(KeyRange range)
     {
-        string first = Escapes.Controls(Escapes.Of(range.Key));
+        string first = UserText.Escape(Escapes.Of(range.Key));
         return range switch
         {
             _ when range == KeyRange.EntireStore => "all keys",
             { End.IsEmpty: true } => first,
             _ when range.End == KeyRange.EntireStore.End => $"the keys from {first} on",
             _ when range == KeyRange.Prefix(range.Key) => $"the keys under {first}",
-            _ => $"the keys from {first} to {Escapes.Controls(Escapes.Of(range.End))}",
+            _ => $"the keys from {first} to {UserText.Escape(Escapes.Of(range.End))}",
         };
     }
 

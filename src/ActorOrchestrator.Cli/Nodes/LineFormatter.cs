@@ -23,7 +23,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Key)
         string now = time.GetLocalNow().ToString(Stamp, CultureInfo.InvariantCulture);
         string text = $"{logEntry.Formatter(logEntry.State, logEntry.Exception)} {logEntry.Exception}".TrimEnd();
         textWriter.WriteLine(
-            $"{now} {Word(logEntry.LogLevel)}: {logEntry.Category}[{logEntry.EventId.Id}] {Escapes.Controls(text)}");
+            $"{now} {Word(logEntry.LogLevel)}: {logEntry.Category}[{logEntry.EventId.Id}] {UserText.Escape(text)}");
     }
 
     private static string Word(LogLevel level) => level switch

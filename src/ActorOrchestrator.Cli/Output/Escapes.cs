@@ -5,7 +5,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Cli.Output;
 
-/// <summary>Bytes as text that fits a line, with the escapes of Go, which etcdctl reads too.</summary>
+/// <summary>Bytes as text and back, with the escapes of Go, which etcdctl reads too.</summary>
 internal static class Escapes
 {
     // Backslash first: in the text of each pair the index is that of the character it stands for.
@@ -31,25 +31,6 @@ internal static class Escapes
 
         return text.ToString();
     }
-
-    /// <summary>Text in which nothing moves the cursor or ends the line.</summary>
-    public static string Controls(string text)
-    {
-        if (!text.Any(char.IsControl))
-        {
-            return text;
-        }
-
-        IEnumerable<string> letters = text.Select(letter => !char.IsControl(letter)
-            ? letter.ToString()
-            : Characters.IndexOf(letter, StringComparison.Ordinal) is >= 0 and var at
-                ? $"\\{Letters[at]}"
-                : Hex((byte)letter));
-        return string.Concat(letters);
-    }
-
-    /// <summary>The same for text that has lines of its own.</summary>
-    public static string Lines(string text) => string.Join('\n', text.Split('\n').Select(Controls));
 
     /// <summary>Reads what stands between two quotation marks.</summary>
     /// <exception cref="FormatException">An escape is none.</exception>

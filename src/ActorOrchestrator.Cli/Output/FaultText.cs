@@ -31,7 +31,7 @@ internal static class FaultText
     private static string ForPeople(Fault fault, Screen screen)
     {
         // Much of it is what others have said: a server, a member, a file.
-        string name = Escapes.Controls(fault.Code);
+        string name = UserText.Escape(fault.Code);
         int indent = name.Length + 2;
         int width = Math.Max(indent + 20, screen.Width ?? 120) - indent;
         string[] lines =
@@ -39,7 +39,8 @@ internal static class FaultText
             .. Wrapping.Lines(fault.Message, width), .. fault.SaysWhy ? [] : Wrapping.Lines(fault.Cause, width),
             .. Wrapping.Lines($"{fault.Workaround} More:{Blank}ao{Blank}error{Blank}{name}", width),
         ];
-        IEnumerable<string> details = fault.Details.TakeLast(Limits.DetailLines).Select(Escapes.Controls);
+        IEnumerable<string> details =
+            fault.Details.TakeLast(Limits.DetailLines).Select(line => UserText.Escape(line));
         string code = screen.Colours ? $"{Red}{name}{Normal}" : name;
         return $"{code}  {string.Join("\n" + new string(' ', indent), lines.Concat(details))}\n";
     }

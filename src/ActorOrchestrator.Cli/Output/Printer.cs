@@ -28,7 +28,7 @@ internal sealed class Printer(
         output.Flush();
         if (format is OutputFormat.Table && report.Note is { } note)
         {
-            notes.WriteLine(Escapes.Lines(note));
+            notes.WriteLine(UserText.EscapeLines(note));
         }
     }
 
@@ -58,7 +58,7 @@ internal sealed class Printer(
             notes.WriteLine("Long values are truncated. -o plain shows them in full.");
         }
 
-        return table.Text + string.Concat(report.Lines.Select(line => Escapes.Controls(line) + "\n"));
+        return table.Text + string.Concat(report.Lines.Select(line => UserText.Escape(line) + "\n"));
     }
 
     /// <summary>A result that comes row by row: what was written is not touched again.</summary>

@@ -17,7 +17,7 @@ internal sealed record TableText(string Text, ImmutableArray<string> LeftOut, bo
     {
         if (report.Sentence is { } sentence)
         {
-            return new TableText(Escapes.Lines(sentence) + "\n", [], IsCut: false);
+            return new TableText(UserText.EscapeLines(sentence) + "\n", [], IsCut: false);
         }
 
         string[] titles = [.. report.Columns.Select(column => column.Title)];

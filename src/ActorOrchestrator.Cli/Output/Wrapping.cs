@@ -15,7 +15,7 @@ internal static class Wrapping
     {
         var lines = new List<string>();
         var line = new StringBuilder();
-        foreach (string word in Escapes.Controls(text).Split(' '))
+        foreach (string word in UserText.Escape(text).Split(' '))
         {
             if (line.Length > 0 && line.Length + 1 + word.Length > width)
             {

@@ -46,7 +46,9 @@ internal sealed class LineLog : ILogger, IDisposable
             Fields = state as IEnumerable<KeyValuePair<string, object?>> ?? [],
 
             // Where a failure was expected, its message says everything.
-            Error = exception is ServerException or IOException ? exception.Message : exception?.ToString(),
+            Error = EscapedException.Unwrap(exception) is ServerException or IOException
+                ? exception!.Message
+                : exception?.ToString(),
         });
 
     /// <inheritdoc/>

@@ -41,7 +41,7 @@ internal sealed record LogLine(DateTimeOffset Time, LogLevel Level, string Text)
     public string ToString(LogFormat format) => format switch
     {
         LogFormat.Json => Json(withHead: true),
-        LogFormat.Console => $"{Stamp}\t{ZapLevel}\t{Caller}\t{Escapes.Controls(Text)}\t{Json(withHead: false)}",
+        LogFormat.Console => $"{Stamp}\t{ZapLevel}\t{Caller}\t{UserText.Escape(Text)}\t{Json(withHead: false)}",
         _ => Plain(),
     };
 
@@ -54,7 +54,7 @@ internal sealed record LogLine(DateTimeOffset Time, LogLevel Level, string Text)
             _ => "",
         };
         string now = Time.ToString(LineFormatter.Stamp, CultureInfo.InvariantCulture);
-        return $"{now}  {mark}{Escapes.Controls(Text)} {Escapes.Lines(Error ?? "")}".TrimEnd();
+        return $"{now}  {mark}{UserText.Escape(Text)} {UserText.EscapeLines(Error ?? "")}".TrimEnd();
     }
 
     private string Json(bool withHead)

@@ -93,7 +93,7 @@ internal sealed class LogOutputs : IDisposable
         {
             if (_failing.Add(name))
             {
-                _shell.Error.WriteLine(_warning(Escapes.Controls(
+                _shell.Error.WriteLine(_warning(UserText.Escape(
                     $"The log cannot be written to {name}, and goes to standard error: {failure.Message}")));
             }
 

@@ -125,7 +125,7 @@ internal static class ClusterScreen
     }
 
     private static Paragraph Change(string text) =>
-        new Paragraph().Append($"{TaskBars.Waits} ", new Style(Color.Olive)).Append(Escapes.Controls(text));
+        new Paragraph().Append($"{TaskBars.Waits} ", new Style(Color.Olive)).Append(UserText.Escape(text));
 
     private static Rows Keys(ClusterView cluster)
     {
@@ -152,7 +152,7 @@ internal static class ClusterScreen
     private static string Event(NodeEvent told)
     {
         string at = told.At.ToString("HH:mm:ss", CultureInfo.InvariantCulture);
-        return $"{at}  {told.Member}  {Escapes.Controls(told.Text)}";
+        return $"{at}  {told.Member}  {UserText.Escape(told.Text)}";
     }
 
     private static string Number(long number) => Values.ForPeople(number, default);

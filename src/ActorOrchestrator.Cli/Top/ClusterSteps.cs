@@ -24,7 +24,7 @@ internal sealed class ClusterSteps
         };
         string[] progress = part > _part ? [$"{Number(done)} of {Number(all)} events moved{waits}."] : [];
         _part = Math.Max(part, _part);
-        return cluster.News.Select(told => $"{told.Member}: {Escapes.Controls(told.Text)}").Concat(progress)
+        return cluster.News.Select(told => $"{told.Member}: {UserText.Escape(told.Text)}").Concat(progress)
             .Concat(cluster.Jobs is null ? [] : Next(cluster.Jobs));
     }
 

@@ -60,7 +60,7 @@ internal static class JobScreen
             new Text(" "),
             .. view.Members.Select(member => Line(member, [.. view.On(member)])),
             .. others.GroupBy(job => job.Member ?? Values.Word(job.State), StringComparer.Ordinal)
-                .Select(same => new Text($"  {Escapes.Controls(same.Key)}  {Counts(same)}")),
+                .Select(same => new Text($"  {UserText.Escape(same.Key)}  {Counts(same)}")),
         ];
         Paragraph keys = new Paragraph().Append("k", Drawing.Title).Append(" kills the busiest member · ");
         if (!view.EtcdMembers.IsEmpty)
@@ -117,5 +117,5 @@ internal static class JobScreen
     }
 
     private static string Counts(IEnumerable<JobStatus> jobs) => string.Join(
-        "  ", jobs.Select(job => $"{Escapes.Controls(job.Id)}={Values.ForPeople(JobsView.CountOf(job), default)}"));
+        "  ", jobs.Select(job => $"{UserText.Escape(job.Id)}={Values.ForPeople(JobsView.CountOf(job), default)}"));
 }

@@ -26,7 +26,7 @@ internal static class MemberTable
             .. members.Select(member => (string[])
                 [
                     member.Name, $"{member.ProcessId}",
-                    member is { Source: "" } or { Exit: not null } ? "-" : Escapes.Controls(member.Source),
+                    member is { Source: "" } or { Exit: not null } ? "-" : UserText.Escape(member.Source),
                 ]),
         ];
         int[] widths = [.. cells[0].Select((_, i) => cells.Max(row => Cells.Width(row[i])))];
@@ -36,7 +36,7 @@ internal static class MemberTable
             members.Zip(cells.Skip(1), (member, row) => (IEnumerable<IRenderable>)
             [
                 Mark(member), .. row.Select(cell => new Text(cell)),
-                new Text(Cells.Cut(Escapes.Controls(State(member)), rest)),
+                new Text(Cells.Cut(UserText.Escape(State(member)), rest)),
             ]));
     }
 

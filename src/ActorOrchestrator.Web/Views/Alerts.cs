@@ -4,14 +4,17 @@ namespace ActorOrchestrator.Dashboard.Views;
 /// roster show. Pure.</summary>
 internal static class Alerts
 {
-    /// <summary>The most urgent first.</summary>
-    public static ImmutableArray<Alert> Of(Look look) => AlertList.Of(
+    /// <summary>The most urgent first. Their texts are safe to show; their subjects are exact names.</summary>
+    public static ImmutableArray<Alert> Of(Look look)
+    {
+        WorkloadReport[] reports =
         [
             new WorkloadReport([.. OfStore(look), .. OfMembers(look)]),
             .. look.Modules.Values.Select(part => part.Value?.Report ?? WorkloadReport.Empty),
             OfJobs(look),
-        ],
-        look.At);
+        ];
+        return [.. AlertList.Of(reports, look.At).Select(alert => alert with { Text = UserText.Escape(alert.Text) })];
+    }
 
     public static IEnumerable<Alert> OfMembers(Look look) =>
         [.. OfElection(look), .. look.Members.Value.SelectMany(OfMember), .. look.Lost.Select(OfLost)];

@@ -99,7 +99,7 @@ public sealed class HealthRoutesTests
         string[] lines = (await text.Content.ReadAsStringAsync()).Split('\n');
         Assert.Equal(5, lines.Length);
         Assert.StartsWith(
-            """a\nb  unhealthy  AO-SES-1503  <script>x</script>\n\x1b[2Jthree  healthy  """, lines[3],
+            """a\x0ab  unhealthy  AO-SES-1503  <script>x</script>\x0a\x1b[2Jthree  healthy  """, lines[3],
             StringComparison.Ordinal);
         Assert.Equal(["nosniff"], text.Headers.GetValues("X-Content-Type-Options"));
         string document = await json.Content.ReadAsStringAsync();

@@ -29,8 +29,8 @@ public sealed class LineFormatterTests
 
         Assert.Matches(Dated, output.ToString());
         Assert.EndsWith(
-            @" warn: work[7] a\r\n17:00 forged\x1b[2J is gone. System.IO.IOException: b\nc" + "\n", output.ToString(),
-            StringComparison.Ordinal);
+            @" warn: work[7] a\x0d\x0a17:00 forged\x1b[2J is gone. System.IO.IOException: b\x0ac" + "\n",
+            output.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -43,6 +43,6 @@ public sealed class LineFormatterTests
 
         Assert.Matches(Dated, output.ToString());
         Assert.EndsWith(
-            @"  a\r\n17:00 forged\x1b[2J starts." + "\n", output.ToString(), StringComparison.Ordinal);
+            @"  a\x0d\x0a17:00 forged\x1b[2J starts." + "\n", output.ToString(), StringComparison.Ordinal);
     }
 }

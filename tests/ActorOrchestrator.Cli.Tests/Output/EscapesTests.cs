@@ -15,9 +15,9 @@ public sealed class EscapesTests
     [InlineData(new byte[] { (byte)'a', 0xC3, 0xA9 }, "aé")]
     [InlineData(new byte[] { (byte)'a', 0xFF, 0x00 }, "a\\xff\\x00")]
     [InlineData(new byte[] { 0x1B, (byte)'[', (byte)'m' }, "\\x1b[m")]
-    [InlineData(new byte[] { 9, 10, 13 }, "\\t\\n\\r")]
+    [InlineData(new byte[] { 9, 10, 13 }, "\\x09\\x0a\\x0d")]
     public void Bytes_are_shown_as_text_where_they_are_text(byte[] bytes, string text) =>
-        Assert.Equal(text, Escapes.Controls(Escapes.Of(ByteString.CopyFrom(bytes))));
+        Assert.Equal(text, Values.Plain(Escapes.Of(ByteString.CopyFrom(bytes))));
 
     [Theory]
     [InlineData("a\\\"b\\\\", "a\"b\\")]
@@ -37,5 +37,5 @@ public sealed class EscapesTests
 
     [Fact]
     public void No_bytes_bring_a_control_character_to_the_terminal() => Prop.ForAll<byte[]>(bytes =>
-        !Escapes.Controls(Escapes.Of(ByteString.CopyFrom(bytes))).Any(char.IsControl)).QuickCheckThrowOnFailure();
+        !Values.Plain(Escapes.Of(ByteString.CopyFrom(bytes))).Any(char.IsControl)).QuickCheckThrowOnFailure();
 }

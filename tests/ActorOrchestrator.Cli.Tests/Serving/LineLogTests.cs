@@ -18,15 +18,15 @@ public sealed partial class LineLogTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [InlineData("--log-level=info", $$"""{{Now}}  a"\n{0} is ready to serve client requests on ü.""")]
+    [InlineData("--log-level=info", $$"""{{Now}}  a"\x0a{0} is ready to serve client requests on ü.""")]
     [InlineData(
         "--logger=zap",
         """{"level":"info","ts":"2026-01-02T12:00:00.000000Z","caller":"etcdserver/Serving","msg":"a\"\n{0} is """
         + """ready to serve client requests on ü.","event-id":7000,"name":"a\"\n{0}","endpoints":"ü"}""")]
     [InlineData(
         "--log-format=console",
-        "2026-01-02T12:00:00.000000Z\tinfo\tetcdserver/Serving\ta\"\\n{0} is ready to serve client requests on ü.\t"
-        + """{"event-id":7000,"name":"a\"\n{0}","endpoints":"ü"}""")]
+        "2026-01-02T12:00:00.000000Z\tinfo\tetcdserver/Serving\ta\"\\x0a{0} is ready to serve client requests on ü."
+        + "\t" + """{"event-id":7000,"name":"a\"\n{0}","endpoints":"ü"}""")]
     public void The_text_of_users_stays_text(string flag, string line)
     {
         using LineLog log = Open(flag);

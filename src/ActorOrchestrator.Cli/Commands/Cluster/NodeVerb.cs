@@ -71,7 +71,7 @@ internal sealed class NodeVerb : Verb
     {
         foreach (string problem in NodeTelemetry.Problems(setting.Telemetry))
         {
-            await call.Shell.Error.WriteLineAsync(Escapes.Controls(problem));
+            await call.Shell.Error.WriteLineAsync(UserText.Escape(problem));
         }
 
         if (call.Settings.DryRun)

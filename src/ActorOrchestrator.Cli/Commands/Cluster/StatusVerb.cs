@@ -144,8 +144,8 @@ internal sealed class StatusVerb : Verb
         ["severity", "area", "subject", "code", new("text", IsLong: true), "since", "deadline"],
         [
             .. alerts.Select(one => new Row(
-                Values.Word(one.Severity), Values.Word(one.Area), one.Subject, one.Code, one.Text, one.Since,
-                one.Deadline)),
+                Values.Word(one.Severity), Values.Word(one.Area), one.Subject, one.Code, EscapedText.Of(one.Text),
+                one.Since, one.Deadline)),
         ])
     {
         Note = alerts.IsEmpty ? "There are no alerts." : null,

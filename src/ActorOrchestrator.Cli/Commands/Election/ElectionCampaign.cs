@@ -39,7 +39,7 @@ internal sealed class ElectionCampaign : Verb
         await using EtcdSession session = await etcd.Lease.OpenSessionAsync(Session(call), stop);
         call.Progress(before is null
             ? $"Election {name} has no leader."
-            : $"{Escapes.Controls(Escapes.Of(before.Value))} leads {name}; waiting.");
+            : $"{UserText.Escape(Escapes.Of(before.Value))} leads {name}; waiting.");
         var value = ByteString.CopyFromUtf8(call.Arguments.GetRequiredValue(_value));
         await using Leadership own = await etcd.Election.CampaignAsync(name, session, value, stop);
         call.Printer.Begin(ElectionLeader.Columns).Write(

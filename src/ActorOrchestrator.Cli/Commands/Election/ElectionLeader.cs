@@ -27,7 +27,7 @@ internal sealed class ElectionLeader : Verb
         KeyValue? leader = await etcd.Election.LeaderAsync(name, cancellationToken: stop);
         return call.Print(new Report(Columns, leader is null ? [] : [Row(leader.ModRevision, leader)])
         {
-            Note = leader is null ? $"Election {Escapes.Controls(name)} has no leader." : null,
+            Note = leader is null ? $"Election {UserText.Escape(name)} has no leader." : null,
         });
     }
 }

@@ -66,7 +66,7 @@ internal abstract class EndpointVerb : Verb
             string why = silent.Failure!.Text;
             string where = silent.Endpoint.ToString();
             call.Shell.Error.WriteLine(
-                Escapes.Controls(why.Contains(where, StringComparison.Ordinal) ? why : $"{where}: {why}"));
+                UserText.Escape(why.Contains(where, StringComparison.Ordinal) ? why : $"{where}: {why}"));
         }
 
         return answers.All(answer => answer.Value is null) ? ExitCodes.Unreachable

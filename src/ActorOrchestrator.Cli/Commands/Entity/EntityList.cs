@@ -51,7 +51,7 @@ internal sealed class EntityList : JobVerb
         return call.Print(new Report(["id"], [.. ids.Select(id => new Row(id))])
         {
             Note = remaining > ids.Length
-                ? $"For the next page, use --after {Escapes.Controls(ids[^1])}"
+                ? $"For the next page, use --after {UserText.Escape(ids[^1])}"
                 : "This is the last page.",
         });
     }

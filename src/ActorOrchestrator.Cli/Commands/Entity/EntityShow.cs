@@ -19,8 +19,7 @@ internal sealed class EntityShow() : OneJobVerb(
         if (!entity.Exists)
         {
             throw new CliException(
-                Unknown,
-                Line($"{kind}/{id} has no state and no messages."), $"Run `ao entity list {kind}` for the ids.");
+                Unknown, $"{kind}/{id} has no state and no messages.", $"Run `ao entity list {kind}` for the ids.");
         }
 
         JobStatus? partition = entity.PartitionId is { } number ? await jobs.GetStatusAsync(kind, number, stop) : null;
@@ -28,7 +27,7 @@ internal sealed class EntityShow() : OneJobVerb(
         string? error = inbox.LastError ?? inbox.Entries.LastOrDefault()?.LastError;
         var report = Report.One(
         [
-            ("kind", kind), ("id", id), ("state", entity.State), ("partition", entity.PartitionId),
+            ("kind", kind), ("id", id), ("state", EscapedText.Of(entity.State)), ("partition", entity.PartitionId),
             ("partitionState", partition is null ? "missing" : Values.Word(partition.State)),
             ("member", partition?.Member), .. InboxShow.FactsOf(inbox), ("lastError", error),
         ]);

@@ -130,7 +130,7 @@ internal sealed class FeedApply : FeedVerb
         {
             foreach (string line in lines)
             {
-                call.Shell.Error.WriteLine(Escapes.Controls(line));
+                call.Shell.Error.WriteLine(UserText.Escape(line));
             }
         }
     }

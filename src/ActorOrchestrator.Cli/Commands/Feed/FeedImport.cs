@@ -36,7 +36,7 @@ internal sealed class FeedImport : FeedVerb
         var import = new ConnectorImport(FeedDefinition.TextAt(path), path, release);
         foreach (Finding note in import.Notes)
         {
-            call.Shell.Error.WriteLine(Output.Escapes.Controls($"Warning: {note}"));
+            call.Shell.Error.WriteLine(UserText.Escape($"Warning: {note}"));
         }
 
         call.Printer.Raw(import.File);

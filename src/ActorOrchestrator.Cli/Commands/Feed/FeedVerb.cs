@@ -55,7 +55,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
     {
         foreach (Finding warning in byPassing[true])
         {
-            call.Shell.Error.WriteLine(Escapes.Controls($"Warning: {warning}"));
+            call.Shell.Error.WriteLine(UserText.Escape($"Warning: {warning}"));
         }
 
         if (byPassing[false].ToArray() is [var first, ..] errors)

@@ -22,14 +22,14 @@ internal static class FeedWaiting
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw new CliException(
-                "AO-CLI-9205", Output.Escapes.Controls($"Still in progress. {reason ?? "etcd has not answered."}"),
+                "AO-CLI-9205", $"Still in progress. {reason ?? "etcd has not answered."}",
                 "Check `ao feed list`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
         catch (FeedException failure)
         {
             // The catalogue's advice may say that nothing was changed.
             throw new CliException(
-                failure.Code, Output.Escapes.Controls(failure.Reason),
+                failure.Code, failure.Reason,
                 "The change is stored. Fix the cause, then run `ao feed resume NAME`.");
         }
 

@@ -32,7 +32,7 @@ internal sealed class InboxCancel : OneJobVerb
             entities?.Repairs.CancelReminderAsync(id, name, stop) ?? jobs.CancelReminderAsync(kind, id, name, stop);
         if (!await cancelling)
         {
-            throw new CliException(Unknown, Line($"{subject} does not exist."), "Run `ao inbox show` for the names.");
+            throw new CliException(Unknown, $"{subject} does not exist.", "Run `ao inbox show` for the names.");
         }
 
         string done = $"{subject} is cancelled.";

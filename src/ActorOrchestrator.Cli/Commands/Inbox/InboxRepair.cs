@@ -66,7 +66,7 @@ internal sealed class InboxRepair : OneJobVerb
             ("outcome", outcome), ("text", text));
 
         CliException UnknownKey() => new(
-            Unknown, Line($"{change.Kind}/{change.Id} has no dead letter {change.Key}."),
+            Unknown, $"{change.Kind}/{change.Id} has no dead letter {change.Key}.",
             "Run `ao inbox show` for the keys. To retry a waiting message, use --now.");
     }
 

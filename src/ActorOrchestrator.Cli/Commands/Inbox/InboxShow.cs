@@ -68,7 +68,7 @@ internal sealed class InboxShow() : OneJobVerb(
     private static Row RowOf(InboxEntry entry) => new(
         entry.Key, new StateWord(WordOf(entry.State), Values.Word(entry.State)), entry.Type, entry.Id, entry.Name,
         entry.StoredAt, entry.DueAt, entry.Attempts, entry.RetryAt == DateTimeOffset.MaxValue ? null : entry.RetryAt,
-        entry.LastError, entry.Body, entry.RunningSince);
+        entry.LastError, EscapedText.Of(entry.Body), entry.RunningSince);
 
     private static string WordOf(InboxEntryState state) =>
         state is InboxEntryState.DeadLetter ? "dead letter" : Values.Word(state);

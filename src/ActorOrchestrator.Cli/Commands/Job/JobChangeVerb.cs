@@ -38,7 +38,7 @@ internal abstract class JobChangeVerb : OneJobVerb
             if (call.Shell.Time.GetElapsedTime(began) > call.Settings.Timeout)
             {
                 throw new CliException(
-                    "AO-CLI-9205", Line($"The change is stored, and has not taken effect yet: {StateOf(job)}"),
+                    "AO-CLI-9205", $"The change is stored, and has not taken effect yet: {StateOf(job)}",
                     "Run `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
             }
 

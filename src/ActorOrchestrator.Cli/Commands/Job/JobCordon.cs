@@ -38,7 +38,7 @@ internal sealed class JobCordon : JobVerb
         }
 
         await jobs.CordonAsync(member, _isCordoned, stop);
-        return call.Print(ReportOf("done") with { Sentence = Escapes.Controls(effect) });
+        return call.Print(ReportOf("done") with { Sentence = UserText.Escape(effect) });
 
         Report ReportOf(string outcome) => Report.One(("member", member), ("outcome", outcome), ("text", effect));
     }

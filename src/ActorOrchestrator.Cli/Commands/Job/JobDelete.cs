@@ -34,7 +34,7 @@ internal sealed class JobDelete : OneJobVerb
         catch (JobException held) when (held is { IsOutcomeUnknown: true, InnerException: not EtcdException })
         {
             throw new CliException(
-                "AO-CLI-9205", Line($"The deletion is stored, and {job.Name()} has not ended yet."),
+                "AO-CLI-9205", $"The deletion is stored, and {job.Name()} has not ended yet.",
                 "Run `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 

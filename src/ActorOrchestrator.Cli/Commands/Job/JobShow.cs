@@ -24,8 +24,9 @@ internal sealed class JobShow() : OneJobVerb(
             ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),
             ("since", job.Since), ("reason", Values.Some(job.Reason)), ("pinnedTo", job.PinnedTo),
             ("token", job.Member is null ? null : job.Token), ("weight", job.Weight), ("restarts", job.Restarts),
-            ("lastError", job.LastError), ("failedAt", job.FailedAt), ("nextTry", job.NextTry), ("value", job.Value),
-            ("checkpoint", job.Checkpoint), ("savedAt", job.SavedAt), ("crashes", job.Crashes > 0 ? job.Crashes : null),
+            ("lastError", job.LastError), ("failedAt", job.FailedAt), ("nextTry", job.NextTry),
+            ("value", EscapedText.Of(job.Value)), ("checkpoint", EscapedText.Of(job.Checkpoint)),
+            ("savedAt", job.SavedAt), ("crashes", job.Crashes > 0 ? job.Crashes : null),
             .. InboxShow.FactsOf(inbox).Where(fact => fact.Value is not 0L || !isForPeople),
         ];
         var report = Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]);

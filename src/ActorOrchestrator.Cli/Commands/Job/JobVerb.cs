@@ -94,7 +94,7 @@ internal abstract class OneJobVerb : JobVerb
     }
 
     // A sentence may have several lines, and an id must not add one.
-    protected static string Line(string text) => Escapes.Controls(text);
+    protected static string Line(string text) => UserText.Escape(text);
 
     protected static Report ReportOf(JobStatus job, string outcome, string text) => Report.One(
         ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),

@@ -21,7 +21,7 @@ internal abstract class PagedJobVerb(string what, string example) : JobVerb("lis
         "--after", "Reads the page after this job; 1,000 rows without --page-size.", "KIND/ID");
 
     protected static string NoteOf(Page page, int rows, string? lastJob) =>
-        rows < page.Size ? "This is the last page." : $"For the next page, use --after {Escapes.Controls(lastJob!)}";
+        rows < page.Size ? "This is the last page." : $"For the next page, use --after {UserText.Escape(lastJob!)}";
 
     protected void AddPageOptions()
     {

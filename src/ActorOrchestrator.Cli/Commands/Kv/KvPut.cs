@@ -51,7 +51,7 @@ internal sealed class KvPut : Verb, IOperation
         }
 
         PutResponse put = await etcd.Kv.PutAsync(request, cancellationToken: stop);
-        string before = put.PrevKv is { } old ? $" Before: {Escapes.Controls(Escapes.Of(old.Value))}" : "";
+        string before = put.PrevKv is { } old ? $" Before: {UserText.Escape(Escapes.Of(old.Value))}" : "";
         return call.Print(Report.One(("revision", put.Header.Revision)) with
         {
             Document = EtcdJson.Of(put),

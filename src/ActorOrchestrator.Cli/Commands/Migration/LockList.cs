@@ -39,7 +39,7 @@ internal sealed class LockList : LookVerb
                where task is null || subtask.Config.Task.Equals(task, StringComparison.Ordinal)
                where sources is [] || sources.Contains(subtask.Config.Source, StringComparer.Ordinal)
                from parked in subtask.Parked
-               select Escapes.Controls($"{subtask.Config.Task} of {subtask.Config.Source}: {parked}."),
+               select UserText.Escape($"{subtask.Config.Task} of {subtask.Config.Source}: {parked}."),
         ];
         string[] toType = [.. locks.Select(one => one.Suggestion).Where(text => text.Length > 0)];
         return new Report(

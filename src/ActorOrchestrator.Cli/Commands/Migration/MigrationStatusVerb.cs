@@ -40,11 +40,11 @@ internal sealed class MigrationStatusVerb : LookVerb
                     + "the current rules, run `ao dm task pause`, `update FILE` and `resume`."),
             .. from task in tasks
                where task.Verified is not null
-               select Escapes.Controls(
+               select UserText.Escape(
                    $"{task.Name}: {VerifyOutput.Dated(task.Verified!, picture.Now)}. {task.Difference}".TrimEnd()),
             .. from subtask in tasks.SelectMany(task => task.Subtasks)
                from warning in subtask.Warnings
-               select $"{subtask.Config.Task} of {subtask.Config.Source}: {Escapes.Controls(warning)}",
+               select $"{subtask.Config.Task} of {subtask.Config.Source}: {UserText.Escape(warning)}",
         ];
         SubtaskView[] subtasks =
         [

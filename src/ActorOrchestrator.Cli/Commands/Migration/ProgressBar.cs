@@ -33,7 +33,7 @@ internal sealed class ProgressBar(Call call) : IDisposable
         string left = rate > 0 && total > rows
             ? FormattableString.Invariant($", {(total - rows) / rate:N0} s left")
             : "";
-        string line = Escapes.Controls(string.Create(
+        string line = UserText.Escape(string.Create(
             CultureInfo.InvariantCulture,
             $"[{new string('#', (int)(part * Width)),-Width}] {part * 100:0} %, {rows:N0} rows{left}: {table}"));
         _isDrawn = call.Shell.CanDraw;

@@ -56,7 +56,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
         // Notes are printed only under tables, and a script's log needs these too.
         foreach (string warning in call.Settings.Output is OutputFormat.Table ? [] : warnings)
         {
-            await call.Shell.Error.WriteLineAsync(Escapes.Lines(warning));
+            await call.Shell.Error.WriteLineAsync(UserText.EscapeLines(warning));
         }
 
         return call.Print(new Report(

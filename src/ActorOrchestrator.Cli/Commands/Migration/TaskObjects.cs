@@ -33,7 +33,7 @@ internal sealed class TaskObjects : MigrationVerb
         if (call.Settings.Output is OutputFormat.Table)
         {
             string script = Script(objects.Missing);
-            call.Printer.Raw(call.Shell.Screen.Width is null ? script : Escapes.Lines(script));
+            call.Printer.Raw(call.Shell.Screen.Width is null ? script : UserText.EscapeLines(script));
             call.Progress(objects.Missing.IsEmpty
                 ? "The target lacks nothing."
                 : "ao task cutover creates these. Triggers and events must not be created while the task writes.");
@@ -50,7 +50,7 @@ internal sealed class TaskObjects : MigrationVerb
 
         foreach (string blind in objects.Blind)
         {
-            await call.Shell.Error.WriteLineAsync(Escapes.Controls(blind));
+            await call.Shell.Error.WriteLineAsync(UserText.Escape(blind));
         }
 
         return objects.Blind.IsEmpty ? ExitCodes.Done : ExitCodes.Incomplete;
@@ -69,8 +69,8 @@ internal sealed class TaskObjects : MigrationVerb
             from one in objects
             let text = $"{string.Concat(one.Preparation.Select(line => $"{line} {end}\n"))}{one.Sql}\n{end}\n"
             select one.Problem is null
-                ? $"-- {Escapes.Controls($"{one}")}\n{text}"
-                : $"-- Not created: {Escapes.Controls($"{one}. {one.Problem}")}\n"
+                ? $"-- {UserText.Escape($"{one}")}\n{text}"
+                : $"-- Not created: {UserText.Escape($"{one}. {one.Problem}")}\n"
                     + string.Concat(one.Sql.ReplaceLineEndings("\n").Split('\n').Select(line => $"-- {line}\n"));
         return objects.IsEmpty
             ? ""

@@ -26,6 +26,6 @@ internal class ScheduleCommand(ScheduleOrder order, string what) : ScheduleVerb(
 
         await change.SendAsync(schedules, stop);
         return call.Print(
-            ReportOf(schedule, "requested", change.Effect) with { Sentence = Escapes.Controls(change.Effect) });
+            ReportOf(schedule, "requested", change.Effect) with { Sentence = UserText.Escape(change.Effect) });
     }
 }

@@ -30,6 +30,6 @@ internal sealed class ScheduleDelete : ScheduleVerb
                 "Run `ao schedule show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 
-        return call.Print(ReportOf(schedule, "done", effect) with { Sentence = Escapes.Controls(effect) });
+        return call.Print(ReportOf(schedule, "done", effect) with { Sentence = UserText.Escape(effect) });
     }
 }

@@ -68,5 +68,5 @@ internal static class BackupSource
         }
     }
 
-    private static void Warn(Call call, string text) => call.Shell.Error.WriteLine(Escapes.Controls(text));
+    private static void Warn(Call call, string text) => call.Shell.Error.WriteLine(UserText.Escape(text));
 }
