@@ -201,7 +201,8 @@ public sealed class EtcdServerOptions
     public TimeProvider? Time { get; set; }
 
     /// <summary>Receives the server's log.</summary>
-    public ILogger Log { get; set; } = NullLogger.Instance;
+    /// <value>A logger that escapes users' text, and passes each event to the logger that was set.</value>
+    public ILogger Log { get; set => field = new EscapingLogger(value); } = NullLogger.Instance;
 
     /// <summary>Why the member must not talk to others, in sentences; null if it may. Then it opens no peer port,
     /// refuses to add a member, and does not start in a cluster that has other voters.</summary>

@@ -79,8 +79,9 @@ public static class ChangeCaptureExtensions
                     StringComparer.Ordinal),
                 References = options.References.ProtectHost(setting.Etcd, provider),
                 SessionTtl = setting.Options.SessionTtl,
-                Log = provider.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.ChangeCapture")
-                    ?? NullLogger.Instance,
+                Log = new EscapingLogger(
+                    provider.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.ChangeCapture")
+                    ?? NullLogger.Instance),
             };
         }
     }

@@ -22,7 +22,7 @@ internal sealed class FeedsHealthCheck(FeedMeters meters) : IHealthCheck
             ["code"] = worst.Code,
             ["since"] = worst.Since,
         };
-        return Task.FromResult(
-            HealthCheckResult.Degraded($"{worst.Code}  Feed {worst.Name}: {worst.Reason}", data: data!));
+        string reason = UserText.Escape($"{worst.Code}  Feed {worst.Name}: {worst.Reason}");
+        return Task.FromResult(HealthCheckResult.Degraded(reason, data: data!));
     }
 }

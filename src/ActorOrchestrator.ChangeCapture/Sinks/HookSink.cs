@@ -82,7 +82,7 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
         using var text = new StreamReader(await answer.Content.ReadAsStreamAsync(cancel).ConfigureAwait(false));
         char[] start = new char[Limits.AnswerChars];
         int length = await text.ReadBlockAsync(start, cancel).ConfigureAwait(false);
-        return string.Concat(start.Take(length).Select(one => char.IsControl(one) ? ' ' : one)).Trim();
+        return new string(start, 0, length).ReplaceLineEndings(" ").Trim();
     }
 
     private async Task GuardedAsync(

@@ -116,7 +116,7 @@ internal sealed class RegistryClient(SharedClient shared, DiscoverySettings sett
 
         if (_foreign.IsDue())
         {
-            shared.Log.ForeignKey(IdText.Escape(pair.Key.ToStringUtf8()).Replace("%2F", "/", StringComparison.Ordinal));
+            shared.Log.ForeignKey(pair.Key.ToStringUtf8());
         }
 
         return null;

@@ -24,8 +24,9 @@ public sealed class EtcdExtension : IExtension
             ? found.Value.DependencyResolver.GetService<IServiceProvider>()
             : null;
         TimeProvider time = services?.GetService<TimeProvider>() ?? EtcdDefaults.Clock;
-        ILogger log = services?.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.Cluster")
-            ?? new AkkaLogger(Logging.GetLogger(system, typeof(EtcdExtension)));
+        var log = new EscapingLogger(
+            services?.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.Cluster")
+            ?? new AkkaLogger(Logging.GetLogger(system, typeof(EtcdExtension))));
         EtcdChoice choice = system.Settings.Setup.Get<EtcdChoice>().GetOrElse(new EtcdChoice());
         IEtcdClient? given = choice.Client ?? (choice.Address is null ? services?.GetService<IEtcdClient>() : null);
         Shared = new SharedClient(given ?? Connect(choice, services, time, log), time, log, new(system.Name));

@@ -29,7 +29,7 @@ internal static class HealthChecks
             catch (EtcdException failure)
             {
                 return HealthCheckResult.Degraded(
-                    $"AO-CLU-0201  Keys below {key} cannot be written: {failure.Message}");
+                    UserText.Escape($"AO-CLU-0201  Keys below {key} cannot be written: {failure.Message}"));
             }
         }
 
@@ -38,7 +38,8 @@ internal static class HealthChecks
 
     public static Task<HealthCheckResult> OfFormation(ActorSystem system, EtcdFormation? formation) => Task.FromResult(
         (formation is null ? "the actor system has not started." : formation.WaitsFor ?? WhyNotUp(system)) is { } reason
-            ? HealthCheckResult.Unhealthy($"AO-CLU-0220  This node has not joined the cluster: {reason}")
+            ? HealthCheckResult.Unhealthy(
+                UserText.Escape($"AO-CLU-0220  This node has not joined the cluster: {reason}"))
             : HealthCheckResult.Healthy());
 
     public static Task<HealthCheckResult> OfDiscovery(EtcdDiscovery? discovery) => Task.FromResult(

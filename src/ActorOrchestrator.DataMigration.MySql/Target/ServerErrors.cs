@@ -94,9 +94,9 @@ internal static class ServerErrors
         return new RunnerException(code, text, isPassing, failure);
     }
 
-    /// <summary>Foreign text for a message: short, and without control characters.</summary>
-    public static string Quote(string text) => string.Concat(
-        text.TrimEnd('.').Take(TargetLimits.QuotedCharacters).Select(one => char.IsControl(one) ? ' ' : one))
+    /// <summary>Foreign text for a message: short, and on one line.</summary>
+    public static string Quote(string text) =>
+        string.Concat(text.TrimEnd('.').Take(TargetLimits.QuotedCharacters)).ReplaceLineEndings(" ")
         + (text.Length > TargetLimits.QuotedCharacters ? "…" : "");
 
     private static int NumberOf(Exception failure) => failure switch

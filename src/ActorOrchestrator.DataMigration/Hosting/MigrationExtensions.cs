@@ -65,7 +65,7 @@ public static class MigrationExtensions
             var maker = new RunnerMaker(runners, new FolderFiles(), worker.Folder, time) { OnDdl = desk.LogDdl };
             if (services?.GetService<ILoggerFactory>() is { } logs)
             {
-                desk.LogTo(logs.CreateLogger<WorkerReactor>());
+                desk.LogTo(new EscapingLogger(logs.CreateLogger<WorkerReactor>()));
             }
 
             return WorkerActor.Props(desk, maker.Make, time);

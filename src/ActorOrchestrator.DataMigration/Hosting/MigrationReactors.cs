@@ -67,5 +67,6 @@ internal static class MigrationReactors
 
     private static MasterWatch Watch(IServiceProvider? services, DmKeys keys, MigrationOptions options) => new(
         keys, options, services?.GetService<TimeProvider>() ?? MigrationDefaults.Clock,
-        services?.GetService<ILoggerFactory>()?.CreateLogger<MasterReactor>() ?? (ILogger)NullLogger.Instance);
+        new EscapingLogger(
+            services?.GetService<ILoggerFactory>()?.CreateLogger<MasterReactor>() ?? (ILogger)NullLogger.Instance));
 }

@@ -26,7 +26,8 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
         _start = options.Time.GetTimestamp();
         Wheel = new DeadlineWheel(options.Time);
         Failures = new CallFailures(ExplainEndpoints);
-        Store = new StoreView(options.Log);
+        Log = new EscapingLogger(options.Log);
+        Store = new StoreView(Log);
         Terms = new TermProbe(this);
 
         // Without a password, the certificate says who the user is: a token would hide it.
@@ -53,7 +54,7 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
 
     public TimeProvider Time => Options.Time;
 
-    public ILogger Log => Options.Log;
+    public ILogger Log { get; }
 
     public TimeSpan CallDeadline => Options.CallDeadline;
 

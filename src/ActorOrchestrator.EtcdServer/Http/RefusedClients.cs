@@ -29,7 +29,7 @@ internal sealed class RefusedClients(TimeProvider time, ILogger log)
     /// <param name="why">Such as "it has shown no certificate".</param>
     public void Add(IPEndPoint? client, string why)
     {
-        string reason = string.Concat(why.Take(LongestReason).Select(letter => char.IsControl(letter) ? '?' : letter));
+        string reason = why[..Math.Min(why.Length, LongestReason)];
         long untold = 0;
         lock (_gate)
         {

@@ -60,6 +60,8 @@ internal static class TestJobSetting
                 return;
             }
 
+            // EventFilter.Exception<T> expects the type that the code under test has thrown.
+            exception = EscapedException.Unwrap(exception);
             string text = formatter(state, exception);
             system()?.EventStream.Publish(logLevel switch
             {

@@ -158,7 +158,8 @@ internal static class DashboardApi
 
     private static void LogCommand(HttpContext http, int status)
     {
-        ILogger log = http.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(DashboardDefaults.LogName);
+        var log = new EscapingLogger(
+            http.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(DashboardDefaults.LogName));
         if (log.IsEnabled(LogLevel.Information))
         {
             string caller = CallerOf(http);

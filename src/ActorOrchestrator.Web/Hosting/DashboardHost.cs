@@ -12,7 +12,7 @@ internal sealed class DashboardHost(IServiceProvider services, WebOptions option
 {
     private readonly TaskCompletionSource<Subject> _subject = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
-    private readonly ILogger _log = logs.CreateLogger(DashboardDefaults.LogName);
+    private readonly ILogger _log = new EscapingLogger(logs.CreateLogger(DashboardDefaults.LogName));
     private readonly List<Task> _running = [];
     private readonly CancellationTokenSource _leaving = new();
     private readonly List<Task> _rosters = [];

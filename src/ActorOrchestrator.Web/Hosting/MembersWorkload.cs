@@ -16,7 +16,7 @@ internal sealed class MembersWorkload(IServiceProvider services, TimeProvider ti
         _reader ??= new ClusterReader(
             await services.GetRequiredService<DashboardHost>().Subject.WaitAsync(stop),
             services.GetRequiredService<MemberClient>(), TimeSpan.Zero, time,
-            services.GetRequiredService<ILoggerFactory>().CreateLogger(DashboardDefaults.LogName));
+            new EscapingLogger(services.GetRequiredService<ILoggerFactory>().CreateLogger(DashboardDefaults.LogName)));
         _last = await _reader.ReadMembersAsync(_last, stop);
         return new WorkloadReport([.. Alerts.OfMembers(_last)]);
     }

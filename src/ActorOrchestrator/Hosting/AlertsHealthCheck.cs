@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd.Protocol;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorOrchestrator.Hosting;
@@ -26,6 +27,6 @@ internal sealed class AlertsHealthCheck(Func<Orchestrator?> find) : IHealthCheck
             ["code"] = worst.Code,
             ["since"] = worst.Since,
         };
-        return Task.FromResult(HealthCheckResult.Degraded(reason, data: data!));
+        return Task.FromResult(HealthCheckResult.Degraded(UserText.Escape(reason), data: data!));
     }
 }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Monitoring;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -63,13 +64,13 @@ internal sealed class OrchestratorHealthCheck(
         var data = new Dictionary<string, object>(StringComparer.Ordinal)
         {
             ["code"] = worst.Code,
-            ["reason"] = worst.Reason,
+            ["reason"] = UserText.Escape(worst.Reason),
         };
         if (time is not null)
         {
             data["since"] = time.GetUtcNow() - worst.Since;
         }
 
-        return new HealthCheckResult(worst.Status, all, exception: null, data);
+        return new HealthCheckResult(worst.Status, UserText.Escape(all), exception: null, data);
     }
 }

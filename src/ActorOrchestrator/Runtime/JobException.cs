@@ -1,3 +1,5 @@
+using ActorOrchestrator.Etcd.Protocol;
+
 namespace ActorOrchestrator;
 
 /// <summary>A job or an entity could not be read or changed, or a message has no reply.</summary>
@@ -51,4 +53,8 @@ public sealed class JobException : Exception
     /// <summary>The full name of the exception type that the actor threw, or replied with in a <c>Status.Failure</c>.
     /// Null for all other errors.</summary>
     public string? ExceptionType { get; internal init; }
+
+    /// <summary>The text for a log. Unlike <see cref="Exception.Message"/>, it has escapes in place of the control and
+    /// format characters of ids and of a handler's error.</summary>
+    public override string ToString() => EscapedException.EscapeText(this, base.ToString());
 }

@@ -51,8 +51,8 @@ public sealed class TargetTextTests
     }
 
     [Fact]
-    public void A_servers_message_cannot_steer_the_terminal() =>
-        Assert.Equal("a [2J b", ServerErrors.Quote("a\e[2J\nb."));
+    public void A_servers_message_is_quoted_on_one_line() =>
+        Assert.Equal("a b", ServerErrors.Quote("a\r\nb."));
 
     private static string? LiteralOf(TargetColumn column, string json)
     {

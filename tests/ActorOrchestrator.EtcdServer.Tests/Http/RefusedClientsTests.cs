@@ -88,10 +88,10 @@ public sealed class RefusedClientsTests : IDisposable
         var log = new RecordingLog();
 
         string reason = $"its certificate (CN=a\n12:00 \e[2J{new string('x', 999)})";
-        new RefusedClients(new HandClock(), log).Add(Client, reason);
+        new RefusedClients(new HandClock(), new EtcdServerOptions { Log = log }.Log).Add(Client, reason);
 
         string line = Assert.Single(log.Of(7205));
-        Assert.Contains("(CN=a?12:00 ?[2Jxxx", line, StringComparison.Ordinal);
+        Assert.Contains(@"(CN=a\x0a12:00 \x1b[2Jxxx", line, StringComparison.Ordinal);
         Assert.True(line.Length < 300, line);
     }
 

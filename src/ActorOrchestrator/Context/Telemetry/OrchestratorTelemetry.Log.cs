@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd.Protocol;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Context.Telemetry;
@@ -5,7 +6,7 @@ namespace ActorOrchestrator.Context.Telemetry;
 /// <content>Log events 1000 to 1999, and those of schema versions.</content>
 internal sealed partial class OrchestratorTelemetry
 {
-    private readonly ILogger _log = logs.CreateLogger($"ActorOrchestrator.{name}");
+    private readonly ILogger _log = new EscapingLogger(logs.CreateLogger($"ActorOrchestrator.{name}"));
 
     /// <summary>For parts of the client that log by themselves.</summary>
     public ILogger Log => _log;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Context.Telemetry;
@@ -9,15 +10,13 @@ internal sealed partial class OrchestratorTelemetry(
 {
     private const int ToldFailures = 3;
 
-    public JobTelemetry Jobs => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.jobs"));
+    public JobTelemetry Jobs => field ??= new(instruments, LogOf("jobs"));
 
-    public ScheduleTelemetry Schedules =>
-        field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.schedules"));
+    public ScheduleTelemetry Schedules => field ??= new(instruments, LogOf("schedules"));
 
-    public AlertTelemetry Alerts => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.alerts"));
+    public AlertTelemetry Alerts => field ??= new(instruments, LogOf("alerts"));
 
-    public TreeTelemetry Of(string reactor) => new(
-        instruments, logs.CreateLogger($"ActorOrchestrator.{name}.{reactor}"), reactor, slowTick(reactor));
+    public TreeTelemetry Of(string reactor) => new(instruments, LogOf(reactor), reactor, slowTick(reactor));
 
     /// <summary>Shows whether this process leads, as the board says at the moment of measuring.</summary>
     public void LeaderIs(ILeadership board) => instruments.IsOwner = () => board.IsLeader;
@@ -83,6 +82,8 @@ internal sealed partial class OrchestratorTelemetry(
     public void ShellRestarted(string shell, TimeSpan after) => LogShellRestarted("AO-TRE-2706", shell, after);
 
     public void ShellGivenUp(string shell) => LogShellGivenUp("AO-TRE-2707", shell);
+
+    private EscapingLogger LogOf(string part) => new(logs.CreateLogger($"ActorOrchestrator.{name}.{part}"));
 
     private void Count(string outcome) =>
         instruments.Campaigns.Add(1, new KeyValuePair<string, object?>("outcome", outcome));
