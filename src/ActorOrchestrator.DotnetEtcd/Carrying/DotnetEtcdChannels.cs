@@ -61,6 +61,9 @@ internal sealed class DotnetEtcdChannels
         var handler = new SocketsHttpHandler
         {
             ConnectTimeout = _client.ConnectTimeout,
+
+            // Keep-alives alone can take all the streams that a proxy allows on one connection.
+            EnableMultipleHttp2Connections = true,
             KeepAlivePingDelay = _client.KeepAliveInterval,
             KeepAlivePingTimeout = _client.KeepAliveTimeout > least ? _client.KeepAliveTimeout : least,
             KeepAlivePingPolicy = _client.KeepAliveWithoutCalls

@@ -121,6 +121,19 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
         await host.StopAsync();
     }
 
+    [Fact]
+    public async Task A_channel_may_open_another_connection_when_keep_alives_have_taken_all_streams()
+    {
+        HttpMessageHandler? handler = null;
+        var options = new EtcdClientOptions { Endpoints = { one.Server.Endpoint } };
+        var channels = new DotnetEtcdOptions { ConfigureChannel = channel => handler = channel.HttpHandler };
+        await using var client = new EtcdClient(options, new GrpcTransport(options, channels));
+
+        await client.Kv.GetAsync("/any", options: new() { Deadline = RealTime.Patience });
+
+        Assert.True(Assert.IsType<SocketsHttpHandler>(handler).EnableMultipleHttp2Connections);
+    }
+
     private static EtcdClient Connect(params EtcdEndpoint[] endpoints)
     {
         var options = new EtcdClientOptions();
