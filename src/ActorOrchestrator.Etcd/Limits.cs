@@ -62,11 +62,15 @@ internal static class Limits
     /// <summary>Longest wait before a lost watch stream is opened again.</summary>
     public static readonly TimeSpan WatchRetryLast = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a stream without watches stays open.</summary>
+    /// <summary>How long a stream without watches or keep-alives stays open.</summary>
     public static readonly TimeSpan IdleStream = TimeSpan.FromSeconds(5);
 
-    /// <summary>Sessions of a client: each asks for its lease three times in a TTL, on one stream.</summary>
+    /// <summary>Sessions of a client: each asks for its lease three times in a TTL.</summary>
     public const int Sessions = 100_000;
+
+    /// <summary>Streams that renew leases concurrently. HTTP/2 recommends that servers allow at least this many on a
+    /// connection, and it is one for each lease that an orchestrator's session may have.</summary>
+    public const int KeepAliveStreams = 100;
 
     /// <summary>First wait before a lost keep-alive stream is opened again; it doubles.</summary>
     public static readonly TimeSpan KeepAliveRetryFirst = TimeSpan.FromMilliseconds(50);

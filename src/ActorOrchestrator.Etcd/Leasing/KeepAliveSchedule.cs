@@ -2,8 +2,8 @@ namespace ActorOrchestrator.Etcd.Leasing;
 
 /// <summary>What is to be done for one lease, and when (L1, L2). Pure: instants are given to it.</summary>
 /// <remarks>
-/// A request is <i>asked for</i> when its time has come and <i>sent</i> when a stream takes it; there is never more
-/// than one without an answer, so an answer belongs to it.
+/// A request is <i>asked for</i> when its time has come and <i>sent</i> when a stream takes it. It may be sent
+/// several times, so whoever reports an answer says when the answered request was sent.
 /// </remarks>
 /// <param name="clock">What the grant proved.</param>
 /// <param name="margin">What the user chose; null for the usual one.</param>
@@ -82,10 +82,11 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
     public void Sent(TimeSpan now) => (SentAt, _overdueAt) = (now, now + Patience);
 
     /// <summary>The server answered with a TTL above 0.</summary>
-    /// <returns>False if there was nothing to answer, or the deadline is past: what is lost stays lost.</returns>
-    public bool Answered(TimeSpan now, long ttl)
+    /// <returns>False if there was nothing to answer, a later request has been answered, or the deadline is past: what
+    /// is lost stays lost.</returns>
+    public bool Answered(TimeSpan sent, TimeSpan now, long ttl)
     {
-        if (SentAt is not { } sent || Clock.IsLostAt(now))
+        if (_askedAt is null || sent < Clock.SentAt || Clock.IsLostAt(now))
         {
             return false;
         }
@@ -120,7 +121,7 @@ internal enum KeepAliveStep
     /// <summary>A request.</summary>
     Ask,
 
-    /// <summary>The answer did not come in its time: the stream is given up, and the request sent on another.</summary>
+    /// <summary>The answer did not come in its time: the request is sent again, on another stream.</summary>
     Missed,
 
     /// <summary>The local deadline has passed.</summary>

@@ -7,8 +7,6 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <content>The timers, and opening, filling and dropping the line.</content>
 internal sealed partial class KeepAliveStream
 {
-    private static readonly CallOptions Options = new() { RequireLeader = true };
-
     /// <summary>Takes the step that is due for a lease.</summary>
     private void Tick(KeptLease lease)
     {
@@ -34,7 +32,8 @@ internal sealed partial class KeepAliveStream
                 case KeepAliveStep.Overdue:
                     probe = ProbeFor(lease, now);
                     break;
-                case KeepAliveStep.Missed when _line is not null:
+                case KeepAliveStep.Missed
+                    when _line is not null && !_line.HasAnsweredSince(now - lease.Schedule.Patience):
                     silent = _line;
                     DropLine();
                     next = LineFor(lease);
@@ -50,7 +49,7 @@ internal sealed partial class KeepAliveStream
 
         // L1: the endpoint takes requests and does not answer them; the next line is opened at another.
         GiveUp(silent, blamesEndpoint: stall is null);
-        Go(next);
+        Send(next);
         probe?.Invoke();
         TimeSpan? poolWait = _timers is ThreadTimers && !calls.SingleThreaded ? _pool.Probe() : null;
         if (lost is not null)
@@ -86,132 +85,125 @@ internal sealed partial class KeepAliveStream
 
     private void EndPause()
     {
-        KeepAliveLine? next = null;
+        KeepAliveLine? next;
         lock (_gate)
         {
             _pause?.Dispose();
             _pause = null;
-            if (_leases.Values.FirstOrDefault(lease => lease.Schedule.WantsSending) is { } lease)
-            {
-                next = LineFor(lease);
-            }
+            next = LineForAll();
         }
 
-        Go(next);
+        Send(next);
     }
 
     /// <summary>Puts a request on the line, and makes one if there is none. Under the lock.</summary>
-    /// <returns>The line that is to be opened or filled; null while there is nothing to do about it.</returns>
+    /// <returns>The line that has something to send; null while there is nothing to do about it.</returns>
     private KeepAliveLine? LineFor(KeptLease lease)
     {
         if (_line is null)
         {
-            return _closed || _pause is not null ? null : _line = new KeepAliveLine(this);
-        }
-
-        if (_line.Open is null)
-        {
-            // It takes all that waits when it is open.
-            return null;
+            return LineForAll();
         }
 
         _line.Waiting.Enqueue(lease);
         return _line;
     }
 
-    private void Go(KeepAliveLine? line)
+    /// <summary>Like <see cref="LineFor"/> for all requests that wait, the most urgent first.</summary>
+    private KeepAliveLine? LineForAll()
     {
-        if (line is { Open: null })
+        if (_closed || _pause is not null)
         {
-            _ = OpenAsync(line);
+            return null;
         }
-        else if (line is not null)
+
+        _line?.Waiting.Clear();
+        foreach (KeptLease lease in _leases.Values.Where(lease => lease.Schedule.WantsSending)
+            .OrderBy(lease => lease.Schedule.Clock.LostAt))
         {
-            Send(line);
+            _line ??= new KeepAliveLine(this);
+            _line.Waiting.Enqueue(lease);
         }
+
+        return _line;
     }
 
-    private async Task OpenAsync(KeepAliveLine line)
+    private async Task OpenAsync(KeepAliveCall call)
     {
+        CancellationToken stopped = call.Line.Stopped;
         try
         {
             OpenStream open = await calls.OpenStreamAsync(
-                EtcdMethods.LeaseKeepAlive, Options with { Endpoint = line.Endpoint }, CallLane.Streams,
-                readsSlowly: false, line, line.Stopped).ConfigureAwait(false);
-            Opened(line, open);
+                EtcdMethods.LeaseKeepAlive, call.Options, CallLane.Streams, readsSlowly: false, call, stopped)
+                .ConfigureAwait(false);
+            Opened(call, open);
         }
-        catch (OperationCanceledException) when (line.Stopped.IsCancellationRequested)
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
             // Given up while it was being opened: nobody waits for it.
         }
         catch (Exception failure)
         {
             // Whatever it is, the next try is as good as this one: what bounds them are the leases' own deadlines.
-            Ended(line, failure.Message);
+            Ended(call, failure.Message);
         }
     }
 
-    private void Opened(KeepAliveLine line, OpenStream open)
+    private void Opened(KeepAliveCall call, OpenStream open)
     {
         bool stale;
         lock (_gate)
         {
-            stale = line != _line;
-            line.Open = open;
-            foreach (KeptLease lease in _leases.Values.Where(lease => lease.Schedule.WantsSending)
-                .OrderBy(lease => lease.LastDenied))
-            {
-                line.Waiting.Enqueue(lease);
-            }
+            stale = call.Line != _line;
+            call.Open = open;
+            call.Line.Open ??= open;
         }
 
         if (stale)
         {
-            open.Call.Abort();
+            call.Abort();
             return;
         }
 
-        Send(line);
+        Send(call.Line);
     }
 
-    /// <summary>Sends what waits, one after the other and never by two at a time.</summary>
-    private void Send(KeepAliveLine line)
+    /// <summary>Sends what waits and opens the streams for it, one after the other and never by two at a
+    /// time.</summary>
+    private void Send(KeepAliveLine? line)
     {
-        for (bool mine = false; Next(line, ref mine) is { } request;)
+        for (bool mine = false; line is not null && Next(line, ref mine) is var (call, lease);)
         {
-            line.Open!.Value.Call.Send(request, last: false);
+            if (lease is null)
+            {
+                _ = OpenAsync(call);
+            }
+            else
+            {
+                call.Open!.Value.Call.Send(new LeaseKeepAliveRequest { ID = lease.Session.LeaseId }, last: false);
+            }
         }
     }
 
-    private LeaseKeepAliveRequest? Next(KeepAliveLine line, ref bool mine)
+    private (KeepAliveCall Call, KeptLease? Lease)? Next(KeepAliveLine line, ref bool mine)
     {
         lock (_gate)
         {
-            if (line.IsSending && !mine)
+            if (line != _line || (line.IsSending && !mine))
             {
                 return null;
             }
 
-            while (line == _line && line.Waiting.TryDequeue(out KeptLease? lease))
+            // L2: the instant before it is sent is the safe one.
+            TimeSpan now = calls.Time.Instant();
+            (KeepAliveCall Call, KeptLease? Lease)? step = line.NextStep(now, _leases.Count);
+            if (step?.Lease is { Schedule.HasAlternatives: true } lease)
             {
-                if (lease.Timer is not null && lease.Schedule.WantsSending)
-                {
-                    // L2: the instant before it is sent is the safe one.
-                    TimeSpan now = calls.Time.Instant();
-                    lease.Schedule.Sent(now);
-                    if (lease.Schedule.HasAlternatives)
-                    {
-                        lease.Arm(now);
-                    }
-
-                    lease.LastSent = ++_sent;
-                    mine = line.IsSending = true;
-                    return new LeaseKeepAliveRequest { ID = lease.Session.LeaseId };
-                }
+                lease.Arm(now);
             }
 
-            mine = line.IsSending = false;
-            return null;
+            mine = line.IsSending = step is not null;
+            return step;
         }
     }
 
@@ -219,8 +211,13 @@ internal sealed partial class KeepAliveStream
     private void DropLine()
     {
         _line = null;
+        AskAgain(_leases.Values);
+    }
+
+    private void AskAgain(IEnumerable<KeptLease> leases)
+    {
         TimeSpan now = calls.Time.Instant();
-        foreach (KeptLease lease in _leases.Values)
+        foreach (KeptLease lease in leases)
         {
             lease.Schedule.StreamLost(now);
             lease.Arm(now);

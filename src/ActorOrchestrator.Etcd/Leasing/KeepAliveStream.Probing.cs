@@ -12,6 +12,12 @@ internal sealed partial class KeepAliveStream
             return null;
         }
 
+        // An endpoint that keeps up with the other leases is not left because of one late answer.
+        if (line.Waiting.Count == 0 && line.HasAnsweredSince(now - lease.Schedule.Patience))
+        {
+            return null;
+        }
+
         line.NextProbeAt = now + (lease.Schedule.Patience / 2);
         KeepAliveProbes? earlier = line.Probes;
         KeepAliveProbes probes = line.Probes = new KeepAliveProbes(calls, endpoint => MoveTo(endpoint, line, lease));
@@ -38,6 +44,6 @@ internal sealed partial class KeepAliveStream
         }
 
         GiveUp(line, blamesEndpoint: true);
-        Go(next);
+        Send(next);
     }
 }

@@ -3,17 +3,18 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Etcd.Leasing;
 
-/// <summary>Keeps all leases of a client alive on one stream (L1), and ends sessions that cannot be kept (L2,
-/// L3).</summary>
+/// <summary>Keeps all leases of a client alive on the streams of one <see cref="KeepAliveLine"/> (L1), and ends
+/// sessions that cannot be kept (L2, L3).</summary>
 /// <remarks>
-/// <para><b>States.</b> No stream, until a lease asks; opening; open; waiting to open again after a failure. A stream
+/// <para><b>States.</b> No line, until a lease asks; opening; open; waiting to open again after a failure. A line
 /// without leases is closed after 5 seconds.</para>
 /// <para><b>Pure part.</b> What a lease needs, and when, is <see cref="KeepAliveSchedule"/>'s.</para>
-/// <para><b>Threads.</b> Timers fire on a thread of their own, and the transport reads the stream on another. Nothing
+/// <para><b>Threads.</b> Timers fire on a thread of their own, and the transport reads the streams on another. Nothing
 /// between a timer and the end of a session may wait for the thread pool.</para>
-/// <para><b>Failure.</b> A stream that ends is opened again after a backoff; one that does not answer a lease within a
-/// third of its TTL, or before one of the <see cref="KeepAliveProbes"/> does, is given up at once, and its endpoint
-/// suspected. Neither is the loss of a lease: its local deadline is.
+/// <para><b>Failure.</b> When a stream ends, the whole line is opened again after a backoff. A request that is not
+/// answered within a third of its TTL is sent again. If the line is silent at that time, or when one of the
+/// <see cref="KeepAliveProbes"/> answers, it is given up at once, and its endpoint suspected. Neither is the loss of a
+/// lease: its local deadline is.
 /// Nothing is called under the lock that could call back.</para>
 /// </remarks>
 internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
@@ -28,7 +29,6 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     private KeepAliveLine? _line;
     private ITimer? _pause;
     private ITimer? _idle;
-    private long _sent;
     private int _failures;
     private bool _closed;
 
@@ -114,44 +114,13 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
         }
     }
 
-    /// <summary>An answer came. Called by the line.</summary>
-    public void Answered(KeepAliveLine line, LeaseKeepAliveResponse answer)
+    /// <summary>An answer came. Called by the stream.</summary>
+    public void Answered(KeepAliveCall call, LeaseKeepAliveResponse answer)
     {
+        KeepAliveLine line = call.Line;
         EtcdSession? gone = null;
         KeepAliveProbes? needless;
-        lock (_gate)
-        {
-            if (line != _line || !_leases.TryGetValue(answer.ID, out KeptLease? lease))
-            {
-                return;
-            }
-
-            TimeSpan now = calls.Time.Instant();
-            (needless, line.Probes) = (line.Probes, null);
-            _failures = 0;
-            lease.LastDenied = 0;
-            if (answer.TTL <= 0)
-            {
-                Forget(lease);
-                gone = lease.Session;
-            }
-            else if (lease.Schedule.SentAt is { } sentAt
-                && lease.Schedule.Clock.RemainingAt(now) is var remaining
-                && lease.Schedule.Answered(now, answer.TTL))
-            {
-                calls.KeptAlive(now - sentAt, remaining);
-                lease.Session.Renew(lease.Schedule.Clock);
-                lease.Arm(now);
-            }
-        }
-
-        needless?.Dispose();
-        gone?.End(SessionEnd.LeaseGone);
-    }
-
-    /// <summary>The stream is over. Called by the line, and when it could not be opened.</summary>
-    public void Ended(KeepAliveLine line, string why, EtcdException? failure = null)
-    {
+        List<KeepAliveCall> unused;
         lock (_gate)
         {
             if (line != _line)
@@ -159,27 +128,82 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
                 return;
             }
 
-            // etcd ends the stream when its token has expired, and the next one has a new token.
-            bool isRoutine = _failures == 0 && failure is not null
-                && EtcdErrorTexts.Find(failure.Status, failure.Text).Remedy is TokenRemedy.Authenticate;
-            if (_leases.Count > 0 && !isRoutine)
+            TimeSpan now = calls.Time.Instant();
+            TimeSpan? sentAt = call.Answered(answer.ID, now);
+            unused = line.RemoveUnused(now);
+            (needless, line.Probes) = (line.Probes, null);
+            _failures = 0;
+            KeptLease? lease = _leases.GetValueOrDefault(answer.ID);
+            if (lease is not null && answer.TTL <= 0)
             {
-                LogLost(calls.Log, line.Open?.Endpoint, why, _leases.Count);
+                Forget(lease);
+                gone = lease.Session;
             }
-
-            // etcd answers in order, and ends the stream at a lease whose keys the user may not write. That lease goes
-            // last on the next stream, or it would take all those behind it along.
-            if (failure is not null && failure.Is(EtcdErrorTexts.PermissionDenied)
-                && _leases.Values.Where(lease => lease.Schedule.SentAt is not null).MinBy(lease => lease.LastSent)
-                    is { } denied)
+            else if (lease is not null && sentAt is { } sent
+                && lease.Schedule.Clock.RemainingAt(now) is var remaining
+                && lease.Schedule.Answered(sent, now, answer.TTL))
             {
-                denied.LastDenied = denied.LastSent;
+                calls.KeptAlive(now - sent, remaining);
+                lease.Session.Renew(lease.Schedule.Clock);
+                lease.Arm(now);
             }
-
-            DropLine();
-            TimeSpan wait = Backoff.Doubling(Limits.KeepAliveRetryFirst, Limits.KeepAliveRetryLast, ++_failures);
-            _pause = _timers.CreateTimer(
-                _ => EndPause(), null, Backoff.Spread(wait, calls.NextRandom()), Timeout.InfiniteTimeSpan);
         }
+
+        needless?.Dispose();
+        unused.ForEach(stream => stream.Abort());
+        gone?.End(SessionEnd.LeaseGone);
+        Send(line);
+    }
+
+    /// <summary>A stream is over. Called by the stream, and when it could not be opened.</summary>
+    public void Ended(KeepAliveCall call, string why, EtcdException? failure = null)
+    {
+        KeepAliveLine line = call.Line;
+        bool linePersists;
+        lock (_gate)
+        {
+            if (line != _line || !line.Calls.Remove(call))
+            {
+                return;
+            }
+
+            // etcd ends a stream at a lease whose keys the user may not write. That refusal is quicker than a renewal,
+            // so if it ended the other streams too, their leases would never be renewed.
+            linePersists = line.Calls.Count > 0 && failure is not null && failure.Is(EtcdErrorTexts.PermissionDenied);
+            if (linePersists)
+            {
+                AskAgain(call.Leases);
+            }
+            else
+            {
+                DropLine();
+            }
+
+            if (_pause is null)
+            {
+                Pause(line, why, failure);
+            }
+        }
+
+        if (!linePersists)
+        {
+            line.Dispose();
+        }
+    }
+
+    /// <summary>Reports the end of a stream, and begins the backoff. Under the lock.</summary>
+    private void Pause(KeepAliveLine line, string why, EtcdException? failure)
+    {
+        // etcd ends the stream when its token has expired, and the next one has a new token.
+        bool isRoutine = _failures == 0 && failure is not null
+            && EtcdErrorTexts.Find(failure.Status, failure.Text).Remedy is TokenRemedy.Authenticate;
+        if (_leases.Count > 0 && !isRoutine)
+        {
+            LogLost(calls.Log, line.Open?.Endpoint, why, _leases.Count);
+        }
+
+        TimeSpan wait = Backoff.Doubling(Limits.KeepAliveRetryFirst, Limits.KeepAliveRetryLast, ++_failures);
+        _pause = _timers.CreateTimer(
+            _ => EndPause(), null, Backoff.Spread(wait, calls.NextRandom()), Timeout.InfiniteTimeSpan);
     }
 }

@@ -10,12 +10,6 @@ internal sealed class KeptLease(EtcdSession session, KeepAliveSchedule schedule)
     /// <summary>Wakes at the next step. Null until the lease is added, and when it has been removed.</summary>
     public ITimer? Timer { get; set; }
 
-    /// <summary>The number of its last request among those of all leases.</summary>
-    public long LastSent { get; set; }
-
-    /// <summary>The number of the request that the user was not permitted; 0 if its last one was answered.</summary>
-    public long LastDenied { get; set; }
-
     /// <summary>Sets the timer to the next step, a whole millisecond at least and a day at most.</summary>
     public void Arm(TimeSpan now)
     {

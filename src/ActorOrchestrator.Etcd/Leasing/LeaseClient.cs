@@ -2,7 +2,7 @@ using ActorOrchestrator.Etcd.Channels;
 
 namespace ActorOrchestrator.Etcd.Leasing;
 
-/// <summary>Leases: the calls, and the sessions that are kept alive on one stream.</summary>
+/// <summary>Leases: the calls, and the sessions that are kept alive.</summary>
 internal sealed class LeaseClient(IEtcdCalls calls) : IEtcdLease, IAsyncDisposable
 {
     private static readonly TimeSpan LongestTtl = TimeSpan.FromDays(1);

@@ -29,6 +29,12 @@ internal sealed class HandCalls : IEtcdCalls
     /// <summary>Runs before a stream is opened, and may fail it or hold it up.</summary>
     public Func<CancellationToken, Task> Opening { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>Gets each stream before the client does.</summary>
+    public Action<HandStream> Opened { get; set; } = _ => { };
+
+    /// <summary>The client's present auth token.</summary>
+    public string? Token { get; set; }
+
     public IReadOnlyList<EtcdEndpoint> Endpoints { get; init; } = [];
 
     public List<EtcdEndpoint> Suspects { get; } = [];
@@ -85,9 +91,11 @@ internal sealed class HandCalls : IEtcdCalls
         CancellationToken cancellationToken)
     {
         await Opening(cancellationToken).ConfigureAwait(false);
-        var stream = new HandStream(this, sink, options, lane, new EtcdEndpoint("e", Streams.Count + 1, false));
+        EtcdEndpoint endpoint = options.Endpoint ?? new EtcdEndpoint("e", Streams.Count + 1, false);
+        var stream = new HandStream(this, sink, options, lane, endpoint);
         Streams.Add(stream);
-        return new OpenStream(stream, stream.Endpoint);
+        Opened(stream);
+        return new OpenStream(stream, stream.Endpoint, options.Token ?? Token);
     }
 
     public void TokenRefused(in OpenStream stream) =>

@@ -63,7 +63,7 @@ public sealed class KeepAliveProbeTests
 
         Advance(2.1);
 
-        Assert.Equal([false, true, true, false, false], _calls.Streams.Select(stream => stream.IsAborted));
+        Assert.Equal([true, true, false, false], _calls.Streams[3..].Select(probe => probe.IsAborted));
     }
 
     [Fact]

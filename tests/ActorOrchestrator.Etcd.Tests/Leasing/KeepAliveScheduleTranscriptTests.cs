@@ -11,6 +11,7 @@ namespace ActorOrchestrator.Etcd.Tests.Leasing;
 public sealed class KeepAliveScheduleTranscriptTests
 {
     private KeepAliveSchedule? _schedule;
+    private TimeSpan _sentAt;
 
     [Theory]
     [InlineData("lease/renewing.txt")]
@@ -24,10 +25,9 @@ public sealed class KeepAliveScheduleTranscriptTests
         {
             ["grant", var at, var ttl, "spread", var spread] => Grant(at, ttl, spread),
             ["advance", var at] => _schedule!.Advance(At(at)).ToString(),
-            ["sent", var at] => Done(() => _schedule!.Sent(At(at))),
-            ["answered", var at, var ttl] => _schedule!.Answered(At(at), long.Parse(ttl, CultureInfo.InvariantCulture))
-                ? "renewed"
-                : "ignored",
+            ["sent", var at] => Done(() => _schedule!.Sent(_sentAt = At(at))),
+            ["answered", var at, var ttl] => Answer(_sentAt, at, ttl),
+            ["answered", var at, var ttl, "sent", var sentAt] => Answer(At(sentAt), at, ttl),
             ["stream-lost", var at] => Done(() => _schedule!.StreamLost(At(at))),
             _ => throw new ArgumentException($"Unknown command '{string.Join(' ', words)}'.", nameof(words)),
         };
@@ -44,6 +44,9 @@ public sealed class KeepAliveScheduleTranscriptTests
         _schedule = new KeepAliveSchedule(clock, null, At(at), double.Parse(spread, CultureInfo.InvariantCulture));
         return "granted";
     }
+
+    private string Answer(TimeSpan sentAt, string at, string ttl) =>
+        _schedule!.Answered(sentAt, At(at), long.Parse(ttl, CultureInfo.InvariantCulture)) ? "renewed" : "ignored";
 
     private static TimeSpan At(string seconds) =>
         TimeSpan.FromSeconds(double.Parse(seconds, CultureInfo.InvariantCulture));

@@ -4,7 +4,7 @@ using ActorOrchestrator.Etcd.Leasing;
 namespace ActorOrchestrator.Etcd.Tests.Leasing;
 
 /// <summary>
-/// Goal: etcd.md L1: one stream for all leases, and another one, elsewhere, when an answer does not come.
+/// Goal: etcd.md L1: streams at one endpoint for all leases, and others, elsewhere, when an answer does not come.
 /// Method: streams whose server is the test, in virtual time. A TTL of 9 seconds makes a third 3 seconds.
 /// </summary>
 public sealed class KeepAliveStreamTests
@@ -17,8 +17,9 @@ public sealed class KeepAliveStreamTests
     public KeepAliveStreamTests() => _client = new LeaseClient(_calls);
 
     [Fact]
-    public void All_leases_share_one_stream_and_each_is_asked_for_at_once()
+    public void Leases_share_a_stream_that_is_idle_and_each_is_asked_for_at_once()
     {
+        _calls.Opened = opened => opened.OnSent = lease => opened.Reply(lease, 9);
         _calls.Open(_client);
         _calls.Open(_client);
         _calls.Open(_client);
@@ -30,16 +31,17 @@ public sealed class KeepAliveStreamTests
     }
 
     [Fact]
-    public void A_lease_that_the_user_may_not_keep_goes_behind_the_others()
+    public void A_lease_that_the_user_may_not_keep_ends_only_its_own_stream()
     {
         _calls.Open(_client);
         _calls.Open(_client);
         _calls.Open(_client);
 
-        _calls.LastStream.End(HandCalls.Failure(EtcdErrorTexts.PermissionDenied));
-        _calls.Clock.RunUntil(() => _calls.Streams.Count is 2);
+        _calls.Streams[0].End(HandCalls.Failure(EtcdErrorTexts.PermissionDenied));
+        _calls.Clock.RunUntil(() => _calls.Streams.Count is 4);
 
-        Assert.Equal([2, 3, 1], _calls.LastStream.Sent.Select(sent => sent.Lease));
+        Assert.DoesNotContain(_calls.Streams, stream => stream.IsAborted);
+        Assert.Equal([1], _calls.LastStream.Sent.Select(sent => sent.Lease));
     }
 
     [Fact]
@@ -63,7 +65,7 @@ public sealed class KeepAliveStreamTests
 
         _calls.LastStream.Reply(2, 0);
         _calls.LastStream.Reply(3, 0);
-        _calls.LastStream.Reply(1, 30);
+        _calls.Streams[0].Reply(1, 30);
 
         Assert.True(second.IsLost);
         Assert.Equal(TimeSpan.FromSeconds(30), first.Ttl);
@@ -72,14 +74,12 @@ public sealed class KeepAliveStreamTests
     [Fact]
     public void Requests_follow_each_other_by_a_third_of_the_TTL_and_leases_are_set_off()
     {
+        _calls.Opened = opened => opened.OnSent = lease => opened.Reply(lease, 9);
         _calls.Random = 0;
         _calls.Open(_client);
         _calls.Random = 0.5;
         _calls.Open(_client);
         HandStream stream = _calls.LastStream;
-        stream.OnSent = lease => stream.Reply(lease, 9);
-        stream.Reply(1, 9);
-        stream.Reply(2, 9);
 
         _calls.Clock.Advance(TimeSpan.FromSeconds(9));
 
@@ -90,20 +90,20 @@ public sealed class KeepAliveStreamTests
     [Fact]
     public void A_missed_answer_moves_all_leases_to_a_stream_at_another_endpoint()
     {
-        _calls.Open(_client);
         EtcdSession answered = _calls.Open(_client);
         HandStream silent = _calls.LastStream;
-        silent.Reply(2, 9);
+        silent.Reply(1, 9);
+        _calls.Open(_client);
 
         _calls.Clock.Advance(Third - TimeSpan.FromTicks(1));
-        Assert.Single(_calls.Streams);
+        Assert.DoesNotContain(_calls.Streams, stream => stream.IsAborted);
         _calls.Clock.Advance(TimeSpan.FromTicks(1));
 
-        Assert.True(silent.IsAborted);
+        Assert.Equal([true, true, false, false], _calls.Streams.Select(stream => stream.IsAborted));
         Assert.Equal([silent.Endpoint], _calls.Suspects);
-        Assert.Equal([(1, Third), (2, Third)], _calls.LastStream.Sent);
+        Assert.Equal([(1, Third), (2, Third)], _calls.Streams[2..].SelectMany(stream => stream.Sent));
+        Assert.DoesNotContain(_calls.Streams[2..], stream => stream.Endpoint == silent.Endpoint);
         Assert.Single(_calls.Recorded.Of(641));
-        Assert.Equal(2, _calls.Streams.Count);
         Assert.False(answered.IsLost);
     }
 
@@ -217,6 +217,7 @@ public sealed class KeepAliveStreamTests
     {
         EtcdSession first = _calls.Open(_client);
         HandStream stream = _calls.LastStream;
+        stream.Reply(1, 30);
         stream.OnSent = lease => stream.Reply(lease, lease == 1 ? 30 : 0);
 
         EtcdSession second = _calls.Open(_client);
@@ -241,7 +242,7 @@ public sealed class KeepAliveStreamTests
     }
 
     [Fact]
-    public void A_lease_within_the_five_seconds_takes_the_stream_over()
+    public void A_lease_within_the_five_seconds_keeps_the_stream_open()
     {
         _calls.Open(_client).Orphan();
         _calls.Clock.Advance(TimeSpan.FromSeconds(4));
@@ -249,7 +250,7 @@ public sealed class KeepAliveStreamTests
         _calls.Open(_client, ttl: 60);
         _calls.Clock.Advance(TimeSpan.FromSeconds(4));
 
-        Assert.False(Assert.Single(_calls.Streams).IsAborted);
+        Assert.False(_calls.Streams[0].IsAborted);
     }
 
     private static IEnumerable<double> Times(HandStream stream, long lease) =>
