@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 
 HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
 builder.Logging.SetMinimumLevel(LogLevel.Warning);
-builder.Services.AddConfiguredEtcd("data");
-builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd().AddEntities<Account, Balance>("accounts"));
+builder.Services.AddEmbeddedEtcd("data"); // A store of its own, in the folder data.
+builder.Services.AddActorOrchestrator("bank", o => o.UseEmbeddedEtcd().AddEntities<Account, Balance>("accounts"));
 using IHost host = builder.Build();
 await host.StartAsync();
 
