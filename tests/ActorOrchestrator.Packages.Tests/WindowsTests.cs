@@ -119,7 +119,8 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     // A job handles the request to stop after its current page, so it has saved a checkpoint by then.
     private async Task<(string[] Starts, string[] Stops)> RunJobsAsync(string folder)
     {
-        await using ToolProcess program = wine.Start(folder, Path.Combine(folder, "FirstJobs.exe"));
+        await using ToolProcess program =
+            wine.Start(folder, Path.Combine(folder, "FirstJobs.exe"), "--EmbeddedEtcd:DataDir=data");
         string[] starts = await RowsAsync(program, "starts");
         program.Signal(Signals.Interrupt);
         await SucceedsAsync(program);
