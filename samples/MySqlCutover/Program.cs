@@ -22,7 +22,7 @@ HostApplicationBuilder builder = Host.CreateApplicationBuilder();
 builder.Logging.SetMinimumLevel(LogLevel.Warning);
 
 // In memory: the checkpoints are in the target, so a second run continues from them.
-builder.Services.AddEmbeddedEtcd();
+builder.Services.AddInMemoryEtcd();
 builder.Services.AddActorOrchestrator("migration", o => o
     .UseEmbeddedEtcd()
     .AddMigrationMaster()

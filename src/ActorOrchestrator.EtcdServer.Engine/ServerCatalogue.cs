@@ -98,5 +98,12 @@ internal static class ServerCatalogue
             "The server has run out of memory.",
             "The store was written under a larger memory limit, or the rest of the process has used the memory.",
             "Start it with a larger limit; its folder is intact. Then run ao store reclaim, or delete keys."),
+        new(
+            "AO-SRV-7018",
+            "The host would leave the data of its embedded etcd behind.",
+            "It has a data folder from earlier runs, but its configuration now chooses another store. That store was "
+            + "not restored from the folder, or cannot be compared with it.",
+            "Run the command in the message, or remove the new setting. If the data is no longer needed, or was moved "
+            + "in another way, rename or delete the folder."),
     ];
 }

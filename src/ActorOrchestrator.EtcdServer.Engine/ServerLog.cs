@@ -69,4 +69,16 @@ internal static partial class ServerLog
 
     [LoggerMessage(7028, LogLevel.Information, "This process starts no embedded etcd: {Reason}.")]
     public static partial void NoServer(ILogger log, string reason);
+
+    [LoggerMessage(
+        7029, LogLevel.Information,
+        "The folder {Folder} has an earlier store. Until it is renamed or deleted, each start compares it with the "
+        + "configured store, and waits for that store to answer.")]
+    public static partial void FormerStore(ILogger log, string folder);
+
+    [LoggerMessage(
+        7030, LogLevel.Warning,
+        "A connection string for etcd is set, but this process starts a private store, and UseEmbeddedEtcd does not "
+        + "read that setting. To follow it, call AddConfiguredEtcd and UseConfiguredEtcd instead.")]
+    public static partial void ConnectionStringUnused(ILogger log);
 }

@@ -23,14 +23,28 @@ public static class EmbeddedEtcdExtensions
     /// started.</para>
     /// </remarks>
     /// <param name="services">The container.</param>
-    /// <param name="dataDir">Where its data is kept; null keeps it in memory.</param>
+    /// <param name="dataDir">Where its data is kept. Null keeps it in memory, but only in Development and in tests:
+    /// anywhere else the host stops with AO-SRV-7001. See <see cref="AddInMemoryEtcd"/>.</param>
     /// <param name="configure">Changes its options.</param>
     public static IServiceCollection AddEmbeddedEtcd(
         this IServiceCollection services, string? dataDir = null, Action<EtcdServerOptions>? configure = null) =>
-        Add(services, dataDir, (_, options) =>
+        Add(services, dataDir, (provider, options) =>
         {
             configure?.Invoke(options);
-            return new StorePlan();
+            bool mayCreate = options.DataDir is not null || IsDevelopment(provider) || TestProcess.IsCurrent;
+            return Private(provider, options, mayCreate);
+        });
+
+    /// <summary>Adds a server as <see cref="AddEmbeddedEtcd"/> does, whose data is lost when the host stops. It starts
+    /// in every environment.</summary>
+    /// <param name="services">The container.</param>
+    /// <param name="configure">Changes its options.</param>
+    public static IServiceCollection AddInMemoryEtcd(
+        this IServiceCollection services, Action<EtcdServerOptions>? configure = null) =>
+        Add(services, dataDir: null, (provider, options) =>
+        {
+            configure?.Invoke(options);
+            return Private(provider, options, mayCreate: true);
         });
 
     /// <summary>
@@ -42,35 +56,57 @@ public static class EmbeddedEtcdExtensions
     /// lists several members, this process runs the one that has its <c>Name</c>, which is the machine's by default.
     /// Any other process is their client. Otherwise it starts a private server, unless <c>ConnectionStrings:etcd</c> is
     /// set.</para>
-    /// <para>An unknown or invalid setting stops the host with AO-SRV-7001.</para>
+    /// <para>An unknown or invalid setting stops the host with AO-SRV-7001. If the default folder or <c>DataDir</c> has
+    /// an orchestrator's data that the chosen store lacks, the host stops with AO-SRV-7018.</para>
     /// <para>The health check <c>embedded-etcd</c>, with the tag <c>ready</c>, fails while this process runs a member
     /// that does not take part in its cluster.</para>
     /// </remarks>
     /// <param name="services">The container.</param>
-    /// <param name="defaultDataDir">The folder if <c>EmbeddedEtcd:DataDir</c> is not set. With null, a host without
-    /// any of these settings refuses to start.</param>
+    /// <param name="defaultDataDir">The folder if <c>EmbeddedEtcd:DataDir</c> is not set. Only in Development is an
+    /// empty private store created there. Anywhere else, or with null, a host without any of these settings refuses to
+    /// start, unless the folder has a store already.</param>
     /// <param name="configure">Changes the options after they were read.</param>
     public static IServiceCollection AddConfiguredEtcd(
         this IServiceCollection services, string? defaultDataDir, Action<EtcdServerOptions>? configure = null) =>
         Add(services, defaultDataDir, (provider, options) =>
         {
             IConfiguration configuration = provider.GetRequiredService<IConfiguration>();
-            SectionBinder.Bind(configuration.GetSection(StorePlan.Section), options);
+            IConfigurationSection section = configuration.GetSection(StorePlan.Section);
+            SectionBinder.Bind(section, options);
             configure?.Invoke(options);
-            bool hasConnectionString =
-                EmbeddedAccess.ConnectionSettings.Any(setting => configuration[setting] is not null);
+            bool hasConnectionString = HasConnectionString(provider);
             if (!hasConnectionString)
             {
                 MisspelledSettings.ThrowIfAny(configuration);
             }
 
-            return StorePlan.Of(options, hasConnectionString, Environment.MachineName);
+            var plan = StorePlan.Of(options, hasConnectionString, Environment.MachineName);
+            bool namesFolder = section[nameof(options.DataDir)] is not null
+                || !string.Equals(options.DataDir, defaultDataDir, StringComparison.Ordinal);
+            return new StoreGuard(options, plan)
+            {
+                MayCreate = namesFolder || IsDevelopment(provider),
+                HasConnectionString = hasConnectionString,
+                DefaultDataDir = defaultDataDir,
+            };
         }).Configure<HealthCheckServiceOptions>(health => health.Registrations.Add(MemberHealthCheck.Registration));
 
+    private static StoreGuard Private(IServiceProvider provider, EtcdServerOptions options, bool mayCreate) =>
+        new(options, new StorePlan()) { MayCreate = mayCreate, HasConnectionString = HasConnectionString(provider) };
+
+    private static bool IsDevelopment(IServiceProvider provider) =>
+        provider.GetService<IHostEnvironment>()?.IsDevelopment() is true;
+
+    private static bool HasConnectionString(IServiceProvider provider) =>
+        provider.GetService<IConfiguration>() is { } configuration
+        && EmbeddedAccess.ConnectionSettings.Any(setting => configuration[setting] is not null);
+
     private static IServiceCollection Add(
-        IServiceCollection services, string? dataDir, Func<IServiceProvider, EtcdServerOptions, StorePlan> configure)
+        IServiceCollection services, string? dataDir, Func<IServiceProvider, EtcdServerOptions, StoreGuard> configure)
     {
         ArgumentNullException.ThrowIfNull(services);
+        var formerStores = new FormerStores();
+        services.AddSingleton(formerStores);
         services.AddSingleton(provider =>
         {
             var options = new EtcdServerOptions
@@ -80,8 +116,9 @@ public static class EmbeddedEtcdExtensions
                 Log = provider.GetRequiredService<ILogger<EmbeddedEtcd>>(),
                 IsForOrchestrator = services.Any(service => service.ServiceType.FullName is Orchestrator),
             };
-            StorePlan plan = configure(provider, options);
-            return new EmbeddedEtcdHost(options, plan, provider.GetRequiredService<IHostApplicationLifetime>());
+            StoreGuard guard = configure(provider, options);
+            return new EmbeddedEtcdHost(
+                options, guard, formerStores, provider.GetRequiredService<IHostApplicationLifetime>());
         });
         services.AddHostedService(provider => provider.GetRequiredService<EmbeddedEtcdHost>());
         services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Server);

@@ -68,7 +68,7 @@ public sealed class ReadmeTests(PackedFeed feed)
 
         HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
         builder.Services.AddAkka("shop", akka => akka.WithRemoting("127.0.0.1", 0).WithClustering());
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddInMemoryEtcd();
         builder.Services.AddActorOrchestrator(
             "shop", o => o.UseEmbeddedEtcd().AddReactor<Idle>(KeyPrefix.Of("/shop/")));
         builder.Build().Run();

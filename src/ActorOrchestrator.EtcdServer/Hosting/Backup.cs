@@ -27,6 +27,9 @@ internal sealed class Backup : IDisposable
     /// <inheritdoc cref="StoppedMember.IsCorrupt"/>
     public bool IsCorrupt { get; private init; }
 
+    /// <summary>The member of a folder whose cluster has no other.</summary>
+    public Member? OnlyMember { get; private init; }
+
     /// <summary>The leases that are missing from a file of etcd although it has keys of theirs.</summary>
     public ImmutableArray<long> MissingLeases { get; private init; } = [];
 
@@ -75,6 +78,7 @@ internal sealed class Backup : IDisposable
             return new Backup(BackupKind.Folder, member.Content, member.Content.Records.LongCount())
             {
                 IsCorrupt = member.IsCorrupt,
+                OnlyMember = member.IsAlone ? member.Members.Find(self.ID) : null,
             };
         }
         catch (Exception failed) when (StorageErrors.IsOfDisk(failed))

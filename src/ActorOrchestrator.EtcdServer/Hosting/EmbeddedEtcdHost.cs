@@ -5,9 +5,11 @@ using Microsoft.Extensions.Hosting;
 namespace ActorOrchestrator.EtcdServer.Hosting;
 
 /// <summary>Lets a server live as long as its host.</summary>
-internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan, IHostApplicationLifetime lifetime)
+internal sealed class EmbeddedEtcdHost(
+    EtcdServerOptions options, StoreGuard guard, FormerStores formerStores, IHostApplicationLifetime lifetime)
     : IHostedLifecycleService
 {
+    private readonly StorePlan _plan = guard.Plan;
     private EmbeddedEtcd? _server;
 
     /// <summary>Its data has the cluster's token and the passwords of tasks.</summary>
@@ -17,13 +19,13 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
         options.DataDir is { } folder ? new DataFolder(folder).Member : null,
     ]);
 
-    public bool RunsServer => plan.WhyNoServer is null;
+    public bool RunsServer => _plan.WhyNoServer is null;
 
     public EmbeddedEtcd? StartedServer => _server;
 
     /// <summary>The server.</summary>
     /// <exception cref="InvalidOperationException">The host has not started it yet.</exception>
-    public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(plan.WhyNoServer is { } reason
+    public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(_plan.WhyNoServer is { } reason
         ? $"This process runs no embedded etcd: {reason}."
         : "The embedded etcd has not started yet. Call AddEmbeddedEtcd before adding services that need it.");
 
@@ -32,9 +34,9 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
     {
         get
         {
-            if (plan is not { WhyNoServer: null, Members: null })
+            if (_plan is not { WhyNoServer: null, Members: null })
             {
-                return new EmbeddedAccess(plan.Members);
+                return new EmbeddedAccess(_plan.Members);
             }
 
             // A call inside the process has no certificate to name its user. Other members are reached by the pool.
@@ -50,7 +52,7 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        if (plan.WhyNoServer is { } reason)
+        if (_plan.WhyNoServer is { } reason)
         {
             ServerLog.NoServer(options.Log, reason);
             return;
@@ -65,9 +67,19 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
         _ = StopHostAfterAsync(_server.Ended);
     }
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    // Before any service starts, because an orchestrator with a connection string may have been added first.
+    public Task StartingAsync(CancellationToken cancellationToken)
+    {
+        formerStores.All = guard.Check(cancellationToken);
+        return Task.CompletedTask;
+    }
 
-    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    // The orchestrators have compared the keys, which would otherwise stay in memory.
+    public Task StartedAsync(CancellationToken cancellationToken)
+    {
+        formerStores.All = [];
+        return Task.CompletedTask;
+    }
 
     public Task StoppingAsync(CancellationToken cancellationToken) =>
         _server?.JointStop.AnnounceAsync() ?? Task.CompletedTask;

@@ -53,6 +53,11 @@ internal sealed record Founding(MemberIdentity Identity, ImmutableArray<Member> 
         return empty with { Identity = empty.Identity with { ClusterId = cluster } };
     }
 
+    /// <summary>The id of this member if it is one of several that have founded or restored the initial cluster.
+    /// </summary>
+    public static ulong IdOfFounder(EtcdServerOptions options) =>
+        MemberIds.OfFounder(Named(options)[options.Name], options.InitialClusterToken ?? DefaultToken);
+
     /// <summary>An id that no cluster and no member has had.</summary>
     public static ulong NewId() => (ulong)new Random().NextInt64(1, long.MaxValue);
 

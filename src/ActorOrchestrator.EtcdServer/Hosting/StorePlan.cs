@@ -13,6 +13,9 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
 
     private static readonly EtcdServerOptions Defaults = new();
 
+    /// <summary>Whether the configuration has made this host one of several members.</summary>
+    public bool IsMember { get; private init; }
+
     /// <summary>Decides, and gives a member the name and the addresses that its options leave open.</summary>
     /// <param name="options">As configured.</param>
     /// <param name="hasConnectionString">Whether one is configured.</param>
@@ -44,8 +47,15 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
 
         options.Name = self.Key;
         CompleteAddresses(options, self.First(), hasConnectionString);
-        return new StorePlan(WhyNoServer: null, address);
+        return new StorePlan(WhyNoServer: null, address) { IsMember = true };
     }
+
+    public static ServerException NotConfigured() => new(
+        "AO-SRV-7001",
+        $"No etcd is configured. Set {EmbeddedAccess.ConnectionSettings[0]} to a shared etcd, or "
+        + $"{Section}:InitialCluster to let three replicas host the store. For a single process with a private "
+        + $"store, set {Section}:DataDir, as in --{Section}:DataDir=data or the variable {Section}__DataDir=data. The "
+        + "default folder of AddConfiguredEtcd is created only in the environment Development.");
 
     private static StorePlan Alone(EtcdServerOptions options, bool hasConnectionString)
     {
@@ -54,11 +64,7 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
             return new StorePlan("a connection string names its etcd");
         }
 
-        return options.DataDir is not null ? new StorePlan() : throw new ServerException(
-            "AO-SRV-7001",
-            $"No etcd is configured. Set {EmbeddedAccess.ConnectionSettings[0]} to a shared etcd, or "
-            + $"{Section}:InitialCluster to let three replicas host the store. For a single process with a private "
-            + $"store, set {Section}:DataDir.");
+        return options.DataDir is not null ? new StorePlan() : throw NotConfigured();
     }
 
     private static void CompleteAddresses(EtcdServerOptions options, string peerUrl, bool hasConnectionString)

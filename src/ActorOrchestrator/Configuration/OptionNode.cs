@@ -48,7 +48,7 @@ internal sealed record OptionNode(string Key, string? Text, OptionSource Source,
         };
     }
 
-    // Other names belong to other processes; the name of an option shows that the orchestrator was forgotten.
+    // Other names belong to other orchestrators; the name of an option shows that the orchestrator was forgotten.
     private IEnumerable<OptionLine> Misplaced(string orchestrator) =>
         from option in OptionTable.OfOrchestrator
         where Text is not null && OptionNames.IsSame(option.Key, Key)

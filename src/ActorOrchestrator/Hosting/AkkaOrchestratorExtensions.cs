@@ -6,6 +6,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator;
 
@@ -112,6 +113,7 @@ public static class AkkaOrchestratorExtensions
         Action<IActorRegistry, IActorRef>? register)
     {
         OrchestratorDirectory.CheckName(name);
+        AkkaOrchestratorNames.Add(builder, name);
         Orchestrator? started = null;
         foreach ((string title, string[] tags, IHealthCheck check) in OrchestratorHealthCheck.Of(name, () => started))
         {
@@ -120,7 +122,7 @@ public static class AkkaOrchestratorExtensions
         }
 
         return builder.AddHocon(ActorOrchestratorExtensions.AnySystem, HoconAddMode.Append)
-            .WithActors((system, registry, resolver) =>
+            .StartActors(async (system, registry, resolver) =>
             {
                 var options = new OrchestratorOptions();
                 configure(options);
@@ -134,12 +136,22 @@ public static class AkkaOrchestratorExtensions
                     name, options, Environment.GetEnvironmentVariables(), services.GetService<IConfiguration>(),
                     system.Settings.Config);
                 var orchestrator = new Orchestrator(name, options, services);
+                _ = DisposeAfterAsync(system, orchestrator);
+                await CheckAsync(orchestrator, system, services).ConfigureAwait(false);
                 orchestrator.Start(system);
                 register?.Invoke(registry, orchestrator.Ref);
                 started = orchestrator;
-                _ = DisposeAfterAsync(system, orchestrator);
             })
             .AddStartup((_, _) => started!.MakeReactors());
+    }
+
+    private static Task CheckAsync(Orchestrator orchestrator, ActorSystem system, IServiceProvider services)
+    {
+        ImmutableArray<string> ofContainer = services.GetService<OrchestratorDirectory>()?.Names ?? [];
+        UnknownSections.ThrowIfAny(
+            services.GetService<IConfiguration>(), [.. ofContainer, .. AkkaOrchestratorNames.Of(system)]);
+        return orchestrator.CheckStoreAsync(
+            services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None);
     }
 
     // No container has made it, so none disposes of it.

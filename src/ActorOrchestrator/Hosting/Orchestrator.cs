@@ -93,6 +93,14 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     public static InvalidOperationException NotStarted(string name) =>
         new($"The orchestrator \"{name}\" has not started yet. Use it after the host has started.");
 
+    /// <summary>Throws if the orchestrator would leave its data behind in a folder of its host. It writes nothing.
+    /// </summary>
+    public Task CheckStoreAsync(CancellationToken cancel)
+    {
+        _setting ??= Make(_options());
+        return FormerStoreClient.RequireMovedAsync(_setting, cancel);
+    }
+
     public void Start(ActorSystem system)
     {
         Address address = ((ExtendedActorSystem)system).Provider.DefaultAddress;

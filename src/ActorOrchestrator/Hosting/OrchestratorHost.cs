@@ -1,4 +1,6 @@
+using ActorOrchestrator.Configuration;
 using Akka.Actor;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -15,19 +17,27 @@ internal sealed class OrchestratorHost(IServiceProvider services, OrchestratorDi
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StartAsync(CancellationToken cancellationToken)
+    public async Task StartAsync(CancellationToken cancellationToken)
     {
         directory.RequireOneSystem();
         _system = services.GetRequiredService<ActorSystem>();
         _shutdown = CoordinatedShutdown.Get(_system);
-        foreach (string name in directory.Names)
+        UnknownSections.ThrowIfAny(
+            services.GetService<IConfiguration>(), [.. directory.Names, .. AkkaOrchestratorNames.Of(_system)]);
+
+        // All are checked first, so that a host which is refused has written nothing.
+        Orchestrator[] all =
+            [.. directory.Names.Select(name => (Orchestrator)services.GetRequiredKeyedService<IOrchestrator>(name))];
+        foreach (Orchestrator orchestrator in all)
         {
-            var orchestrator = (Orchestrator)services.GetRequiredKeyedService<IOrchestrator>(name);
+            await orchestrator.CheckStoreAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        foreach (Orchestrator orchestrator in all)
+        {
             orchestrator.Start(_system);
             _started = _started.Add(orchestrator);
         }
-
-        return Task.CompletedTask;
     }
 
     public Task StartedAsync(CancellationToken cancellationToken)

@@ -32,7 +32,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_settings_the_store_is_private_and_the_log_says_so()
+    public async Task In_Development_without_settings_the_store_is_private_and_the_log_says_so()
     {
         IHost host = await StartAsync("a");
 
@@ -189,7 +189,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
 
     private async Task<IHost> StartAsync(string name, string setting = "unused=1", Task? mayStop = null)
     {
-        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new() { EnvironmentName = "Development" });
         builder.Configuration.AddCommandLine([.. setting.Split(' '), $"EmbeddedEtcd:Name={name}"]);
         builder.Logging.AddProvider(new Logs(_log));
         builder.Services.AddConfiguredEtcd(FolderOf(name));

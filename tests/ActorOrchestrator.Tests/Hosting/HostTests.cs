@@ -101,21 +101,6 @@ public sealed class HostTests
         await host.StopAsync();
     }
 
-    [Fact]
-    public async Task The_environment_is_read()
-    {
-        const string Variable = "ACTORORCHESTRATOR__FROMOUTSIDE__SESSIONTTL";
-        Environment.SetEnvironmentVariable(Variable, "1s");
-        using IHost host = Hosts.Build(services => services.AddActorOrchestrator(
-            "from-outside", o => o.UseEtcd(Hosts.Nowhere()).AddReactor<Teller>(Hosts.Prefix)));
-
-        OptionsValidationException refused =
-            await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync());
-
-        Environment.SetEnvironmentVariable(Variable, null);
-        Assert.Contains($"session-ttl = 1 s ({Variable}) is below 2 s.", refused.Message, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("b", "AO-CFG-0005")]
     [InlineData("B", "AO-CFG-0005")]

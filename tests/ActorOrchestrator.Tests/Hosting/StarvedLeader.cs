@@ -16,7 +16,7 @@ internal sealed class StarvedLeader(ILeadership leadership) : LeaderService(lead
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         if (etcd is "")
         {
-            builder.Services.AddEmbeddedEtcd();
+            builder.Services.AddInMemoryEtcd();
         }
 
         builder.Services.AddLeaderElection(

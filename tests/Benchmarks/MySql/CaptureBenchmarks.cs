@@ -271,7 +271,7 @@ internal static class CaptureBenchmarks
     {
         Environment.SetEnvironmentVariable("AO_BENCH_PASSWORD", source.Password);
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddInMemoryEtcd();
         builder.Services.AddChangeCapture("default", o =>
         {
             o.UseEmbeddedEtcd().AddKafka().AddSink("own", (_, _) => own!);

@@ -79,7 +79,7 @@ internal sealed class ShardMerge : IAsyncDisposable
             Capacity = _shards.Count,
         };
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddInMemoryEtcd();
         builder.Services.AddActorOrchestrator(
             "migration", o => o.UseEmbeddedEtcd().AddMigrationMaster().AddMigrationWorker(worker.WithMySql()));
         builder.Services.AddMigrationClient("migration");

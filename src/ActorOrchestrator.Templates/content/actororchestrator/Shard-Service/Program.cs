@@ -5,7 +5,7 @@ using Shard_Service;
 HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
 
 // The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
-builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddConfiguredEtcd("data");
 builder.Services.AddActorOrchestrator(
     "shards", o => o.UseConfiguredEtcd().AddReactor<ShardAssigner>(ShardAssigner.Prefix));
 builder.Build().Run();

@@ -6,7 +6,7 @@ using Cart_Service;
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 
 // The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
-builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddConfiguredEtcd("data");
 builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
     .AddEntities<CartActor, CartState>("carts")
     .AddSchedule<CartReport>("report", "0 3 * * *"));

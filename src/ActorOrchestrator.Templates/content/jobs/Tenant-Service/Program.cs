@@ -8,7 +8,7 @@ using Tenant_Service;
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 
 // The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
-builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddConfiguredEtcd("data");
 builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
     .AddJobs<TenantActor, TenantInfo, long>("tenants")
     .AddSingleton<SetupActor>("setup")
