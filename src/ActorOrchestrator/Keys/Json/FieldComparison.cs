@@ -19,6 +19,8 @@ internal sealed class FieldComparison
         "comes back with another value. Use a type that JSON restores, such as a list instead of a stack, or a string "
         + "instead of a StringBuilder. A constructor or setter must not change the value that it gets.");
 
+    private static readonly TypeLayout AnyType = TypeLayout.Of(typeof(object));
+
     // The serializer refuses cycles, but a private field can still lead back, such as from a child to its parent.
     private HashSet<(object Value, object Again)>? _visited;
 
@@ -120,7 +122,7 @@ internal sealed class FieldComparison
         if (value is Delegate call && again is Delegate other)
         {
             bool isSameCode = call.Method == other.Method && call.HasSingleTarget && other.HasSingleTarget;
-            return isSameCode ? InValue(call.Target, other.Target, TypeLayout.Of(typeof(object))) : Differs;
+            return isSameCode ? InValue(call.Target, other.Target, AnyType) : Differs;
         }
 
         if (own == read)
@@ -180,7 +182,7 @@ internal sealed class FieldComparison
     {
         CollectionLayout own = declared.Of(value).Collection!;
         CollectionLayout read = declared.Of(again).Collection!;
-        if (InValue(own.CustomComparerOf(value), read.CustomComparerOf(again), TypeLayout.Of(typeof(object))) is { })
+        if (InValue(own.CustomComparerOf(value), read.CustomComparerOf(again), AnyType) is { })
         {
             return new JsonLoss(
                 "loses its comparer. Normalize its keys instead, or create it in the initializer of a property with "

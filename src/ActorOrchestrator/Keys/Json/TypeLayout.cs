@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -14,7 +13,7 @@ internal sealed class TypeLayout
     private const BindingFlags OwnMembers =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    private static readonly ConcurrentDictionary<Type, TypeLayout> All = [];
+    private static readonly ConditionalWeakTable<Type, TypeLayout> All = [];
 
     private bool? _mayContainItself;
 
@@ -48,7 +47,7 @@ internal sealed class TypeLayout
 
     /// <summary>A nullable struct has the layout of the struct, because it is boxed as one.</summary>
     public static TypeLayout Of(Type type) =>
-        All.GetOrAdd(Nullable.GetUnderlyingType(type) ?? type, static type => new TypeLayout(type));
+        All.GetValue(Nullable.GetUnderlyingType(type) ?? type, static type => new TypeLayout(type));
 
     /// <summary>Whether .NET or the compiler has made it, so that the program cannot mark its members.</summary>
     public static bool IsOfDotNet(Type type) => type.IsArray
