@@ -12,6 +12,10 @@ namespace ActorOrchestrator.Etcd.Protocol;
 internal sealed record FormerStore(
     ulong ClusterId, long Revision, IReadOnlyDictionary<ByteString, KeyValue>? Keys, FormerStore.Refusal Refuse)
 {
+    /// <summary>Records in the folder that another store continues it, so that no host starts on it by mistake.
+    /// </summary>
+    public Action MarkAsMoved { get; init; } = static () => { };
+
     /// <param name="reason">Sentences about the folder.</param>
     /// <param name="cause">The failure behind them.</param>
     public delegate Exception Refusal(string reason, Exception? cause = null);

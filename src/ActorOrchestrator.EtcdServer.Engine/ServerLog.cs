@@ -81,4 +81,7 @@ internal static partial class ServerLog
         "A connection string for etcd is set, but this process starts a private store, and UseEmbeddedEtcd does not "
         + "read that setting. To follow it, call AddConfiguredEtcd and UseConfiguredEtcd instead.")]
     public static partial void ConnectionStringUnused(ILogger log);
+
+    [LoggerMessage(7035, LogLevel.Information, "The folder {Folder} cannot be marked as moved: {Reason}")]
+    public static partial void FormerStoreNotMarked(ILogger log, string folder, string reason);
 }

@@ -22,6 +22,9 @@ internal sealed record DataFolder(string Path)
     /// <summary>An empty file that exists if the store has never promised to keep all its history.</summary>
     public string SmallHistory { get; } = System.IO.Path.Combine(Path, "member", "SMALL_HISTORY");
 
+    /// <summary>An empty file that exists if a host has found this store continued in another one.</summary>
+    public string Moved { get; } = System.IO.Path.Combine(Path, "member", "MOVED");
+
     /// <exception cref="ServerException">The disk has failed.</exception>
     public void MarkSmallHistory(IDisk disk)
     {

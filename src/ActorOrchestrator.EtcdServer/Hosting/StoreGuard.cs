@@ -40,6 +40,15 @@ internal sealed class StoreGuard(EtcdServerOptions options, StorePlan plan)
             throw _dataDir is null ? InMemory() : StorePlan.NotConfigured();
         }
 
+        if (RunsServer && !createsStore && new DataFolder(_dataDir!).Moved is var mark && File.Exists(mark))
+        {
+            throw new ServerException(
+                "AO-SRV-7001",
+                $"The data of {_dataDir} was moved to another store, so this folder is out of date. Set "
+                + $"{EmbeddedAccess.ConnectionSettings[0]} or {StorePlan.Section} to that store. To use the folder "
+                + $"anyway, without what was written since, delete {mark}.");
+        }
+
         if (plan.IsMember && !createsStore)
         {
             RequireFolderOfMember(_dataDir!, stop);
@@ -71,7 +80,7 @@ internal sealed class StoreGuard(EtcdServerOptions options, StorePlan plan)
                 ServerLog.FormerStore(options.Log, folder);
             }
 
-            found.Add(former);
+            found.Add(isServed ? former : former with { MarkAsMoved = () => MarkAsMoved(folder) });
         }
 
         return found.ToImmutable();
@@ -85,6 +94,20 @@ internal sealed class StoreGuard(EtcdServerOptions options, StorePlan plan)
 
     private static string? FullPathOf(string? folder) =>
         string.IsNullOrEmpty(folder) ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+
+    // A host that loses its setting would otherwise answer from the old folder, and its writes would be left there.
+    private void MarkAsMoved(string folder)
+    {
+        try
+        {
+            File.WriteAllBytes(new DataFolder(folder).Moved, []);
+        }
+        catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
+        {
+            // A folder that cannot be written cannot be started on either.
+            ServerLog.FormerStoreNotMarked(options.Log, folder, failed.Message);
+        }
+    }
 
     private IEnumerable<string> UnusedFolders()
     {

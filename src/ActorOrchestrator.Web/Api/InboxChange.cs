@@ -47,6 +47,9 @@ internal sealed record InboxChange(
     private InboxEntry? Entry => Inboxes.SelectMany(inbox => inbox.Entries)
         .FirstOrDefault(entry => entry.Key.Equals(Key, StringComparison.Ordinal));
 
+    private InboxEntry? Held => Inboxes.SelectMany(inbox => inbox.Entries)
+        .FirstOrDefault(entry => entry is { IsSaved: true, Attempts: > 0, State: not InboxEntryState.DeadLetter });
+
     private string Subject => Id is null ? Kind : $"{Kind}/{Id}";
 
     private string Noun => Entry?.State switch
@@ -62,6 +65,9 @@ internal sealed record InboxChange(
         string verb = count == 1 ? "is" : "are";
         return Order switch
         {
+            InboxOrder.RetryNow when count == 0 && Held is { } held =>
+                $"Nothing is retried. The handler of {held.Type} has saved, so retry or discard it by its key "
+                + $"{held.Key}.",
             InboxOrder.RetryNow => Describe(count, $"{verb} retried now"),
             InboxOrder.Discard => Describe(count, $"{verb} discarded"),
             _ when count < Count => $"{ListText.CountOf(count, Noun)} of {Subject} {verb} queued again, out of "

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>Keeps an orchestrator from starting on a store that lacks the data which it has in a folder of its host.
-/// It only reads.</summary>
+/// It writes nothing to that store.</summary>
 internal sealed class FormerStoreClient(OrchestratorSetting setting, FormerStore former)
 {
     private const string Compacted = "AO-ETC-0520";
@@ -70,8 +70,14 @@ internal sealed class FormerStoreClient(OrchestratorSetting setting, FormerStore
         }
 
         var own = former.Keys.Values.Where(_keys.Contains).ToDictionary(stored => stored.Key);
-        if (!own.Values.Any(_keys.IsData) || await ContinuesAsync(own, cancel).ConfigureAwait(false))
+        if (!own.Values.Any(_keys.IsData))
         {
+            return null;
+        }
+
+        if (await ContinuesAsync(own, cancel).ConfigureAwait(false))
+        {
+            former.MarkAsMoved();
             return null;
         }
 

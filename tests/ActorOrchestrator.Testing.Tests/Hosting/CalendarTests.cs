@@ -104,7 +104,8 @@ public sealed class CalendarTests
         await using TestCluster cluster = await TestCluster.StartAsync(1, configure: o => o.AddJobs<int>(
             "ledgers",
             async job => throw new InvalidOperationException($"{await job.ReceiveAsync()}"),
-            jobs => jobs.Declare("main", 0).RedeliveryDelay = TimeSpan.FromHours(1)).AddMessage<Bill>());
+            jobs => (jobs.Declare("main", 0).RedeliveryDelay, jobs.MaxDeliveries) = (TimeSpan.FromHours(1), 72))
+            .AddMessage<Bill>());
         IJobs<int> ledgers = cluster.Members[0].Jobs<int>();
         await ledgers.EnqueueAsync("main", new Bill(1));
 

@@ -17,6 +17,10 @@ public sealed class HiddenDataTests
     {
         AssertRefused(new Box<ISet<string>>(new HashSet<string>(StringComparer.OrdinalIgnoreCase)), "$.item loses its");
         AssertRefused(ImmutableDictionary.Create<string, int>(StringComparer.OrdinalIgnoreCase), "its comparer");
+        AssertRefused<IReadOnlyDictionary<string, int>>(
+            new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase).AsReadOnly(), "its comparer");
+        AssertRefused<IEnumerable<string>>(
+            new HashSet<string>(StringComparer.OrdinalIgnoreCase).AsReadOnly(), "its comparer");
         AssertRefused(new SortedSet<int>(Comparer<int>.Create((a, b) => b - a)), "its comparer");
         AssertRefused(new Box<Hidden[]>([new(1) { Paid = 1 }]), "$.item[0].paid would not come back");
         AssertRefused(new Box<StringBuilder>(new("text")), "$.item comes back with another value");
@@ -31,6 +35,10 @@ public sealed class HiddenDataTests
             new Box<IDictionary<int, int>>(new SortedDictionary<int, int>()),
             "Declare it as SortedDictionary<Int32, Int32> instead of IDictionary<Int32, Int32>.");
         AssertRefused(new Box<ICollection<int>>(new HashSet<int>()), "Declare it as HashSet<Int32>");
+        AssertRefused(new Box<Money>(new(5)), "mark Money.Cents with [JsonInclude] and give it an init accessor");
+        AssertRefused(new Box<Scores[]>([new([1]), new([])]), "$.item[1].mean cannot be written: Sequence contains no");
+        AssertRefused(new Box<double>(double.NaN), "$.item cannot be written");
+        AssertRefused(new Box<ImmutableArray<int>>(default), "$.item cannot be written");
         AssertRefused(new Box<string>("a😀"[..2]), "$.item has half of a surrogate pair");
     }
 
@@ -72,6 +80,16 @@ public sealed class HiddenDataTests
         Assert.Contains(text, Assert.Throws<JobException>(() => RoundTrip(state)).Message, StringComparison.Ordinal);
 
     private sealed record Box<T>(T Item);
+
+    private sealed record Scores(int[] All)
+    {
+        public double Mean => All.Average();
+    }
+
+    private readonly struct Money(long cents)
+    {
+        public long Cents { get; } = cents;
+    }
 
     private sealed record Hidden(int Number)
     {

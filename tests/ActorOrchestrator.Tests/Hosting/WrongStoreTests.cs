@@ -128,6 +128,17 @@ public sealed class WrongStoreTests : IDisposable
     }
 
     [Fact]
+    public async Task A_host_that_loses_its_setting_after_a_move_does_not_start_on_the_outdated_folder()
+    {
+        await CreatePrivateStoreAsync();
+        await using EmbeddedEtcd etcd = await ServeCopyAsync();
+        await DepositAsync(1, [$"etcd={etcd.Address}"]);
+
+        Assert.Contains("was moved to another store", (await RefusedAsync()).Message, StringComparison.Ordinal);
+        Assert.Equal(502, await DepositAsync(1, [$"etcd={etcd.Address}"]));
+    }
+
+    [Fact]
     public async Task A_store_that_lacks_the_last_writes_of_the_folder_is_refused()
     {
         await CreatePrivateStoreAsync();

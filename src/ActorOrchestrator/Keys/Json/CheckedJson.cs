@@ -17,7 +17,6 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
 
     private readonly JsonSerializerOptions _options = CheckedOptions.Of(role);
     private readonly JsonCodec<T> _json = (JsonCodec<T>)Codec.Json<T>(CheckedOptions.Of(role));
-    private readonly JsonReadCheck _readCheck = new(role);
     private readonly Lazy<JsonShape?> _shape = new(
         () => JsonShape.Of(CheckedOptions.Of(role).GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
         LazyThreadSafetyMode.PublicationOnly);
@@ -69,16 +68,10 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
             written = JsonSerializer.SerializeToUtf8Bytes(value, _options);
             loss = FindLoss(value, _json.Read(written));
         }
-        catch (Exception fault) when (fault is JsonException or NotSupportedException or InvalidOperationException
-            or FormatException or ArgumentException or InsufficientExecutionStackException)
+        catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            // The serializer puts the path at the end of its message.
-            string text = fault.Message;
-            string why = text.Length <= 500 ? text : $"{text[..300]}…{text[^200..]}";
-            throw Refusal(
-                $"{why} Use a record of plain data, without an IActorRef. An interface or an abstract class needs "
-                + "[JsonDerivedType].",
-                fault);
+            // Getters, setters and constructors may throw anything.
+            throw Refusal(SerializerFailure.Explain(fault, value, _shape.Value), fault);
         }
 
         if (loss is not null)
@@ -89,7 +82,7 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         to.Write(written);
     }
 
-    public T Read(ReadOnlySpan<byte> from) => _readCheck.Find(from, _shape.Value) switch
+    public T Read(ReadOnlySpan<byte> from) => JsonReadCheck.Find(from, _shape.Value, role) switch
     {
         null => _json.Read(from),
         { IsUnknownMember: true } loss when role is JsonRole.Command => throw new UnknownMemberException($"{loss}"),

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.ObjectModel;
 using System.Reflection;
 
 namespace ActorOrchestrator.Keys.Json;
@@ -12,6 +13,7 @@ internal sealed class CollectionLayout
     private readonly Type _element;
     private readonly MethodInfo? _toArray;
     private readonly PropertyInfo? _comparer;
+    private readonly PropertyInfo? _wrapped;
     private readonly object? _defaultComparer;
     private readonly object? _unset;
     private readonly bool _isSet;
@@ -26,6 +28,13 @@ internal sealed class CollectionLayout
         _isSet = ArgumentsOf(type, typeof(ISet<>)) is not null;
         _isOrderedDictionary =
             ArgumentsOf(type, typeof(IDictionary<,>)) is not null && ArgumentsOf(type, typeof(IList<>)) is not null;
+
+        // A read-only wrapper looks keys up in the collection that it documents as a protected property.
+        if ((ArgumentsOf(type, typeof(ReadOnlyDictionary<,>)) ?? ArgumentsOf(type, typeof(ReadOnlySet<>))) is not null)
+        {
+            _wrapped = type.GetProperty(_isSet ? "Set" : "Dictionary", BindingFlags.Instance | BindingFlags.NonPublic);
+        }
+
         PropertyInfo? comparer = Array.Find(type.GetProperties(), one => one.Name is "Comparer" or "KeyComparer");
         if (comparer?.PropertyType is { GenericTypeArguments: [var key] } declared)
         {
@@ -86,6 +95,11 @@ internal sealed class CollectionLayout
     /// <returns>Null if it has none, or the one that it gets by default.</returns>
     public object? CustomComparerOf(object collection)
     {
+        if (_wrapped?.GetValue(collection) is { } inner)
+        {
+            return TypeLayout.Of(inner.GetType()).Collection?.CustomComparerOf(inner);
+        }
+
         object? comparer = _comparer?.GetValue(collection);
         bool isDefault = Equals(comparer, _defaultComparer) || (!_isSorted && StringComparer.Ordinal.Equals(comparer));
         return isDefault ? null : comparer;

@@ -67,7 +67,7 @@ internal sealed class FieldComparison
             remedy = "Declare it with its own type instead of object, or store "
                 + "JsonSerializer.SerializeToElement(value, JsonSerializerOptions.Web).";
         }
-        else if (own.IsAssignableTo(typeof(IEnumerable)))
+        else if (own.IsAssignableTo(typeof(IEnumerable)) || TypeLayout.IsOfDotNet(declared))
         {
             remedy = $"Declare it as {name} instead of {declaredName}.";
         }
@@ -185,8 +185,8 @@ internal sealed class FieldComparison
         if (InValue(own.CustomComparerOf(value), read.CustomComparerOf(again), AnyType) is { })
         {
             return new JsonLoss(
-                "loses its comparer. Normalize its keys instead, or create it in the initializer of a property with "
-                + "[JsonObjectCreationHandling(JsonObjectCreationHandling.Populate)].");
+                "loses its comparer. Create it without one, and normalize its keys instead, as with "
+                + "ToUpperInvariant(), or sort its elements when you read them.");
         }
 
         // The serializer goes by the declared elements: in an IEnumerable<Base>, those of a List<Derived> are cut.

@@ -73,20 +73,25 @@ internal sealed class FieldLayout
             return $"is not stored, because it is only a parameter. Make {_sourceName} a public property.";
         }
 
-        var property = _member as PropertyInfo;
-        bool isIncluded = _member.IsDefined(typeof(JsonIncludeAttribute));
-        bool isWritten = isIncluded || (property?.GetMethod?.IsPublic ?? Field.IsPublic);
-        bool canBeSet = property is null ? !Field.IsInitOnly : property.SetMethod is not null;
-        bool isSet = canBeSet && (isIncluded || (property?.SetMethod?.IsPublic ?? Field.IsPublic));
-        if (isWritten && (isSet || IsFilledOtherwise(owner.Type)))
+        if (_member is FieldInfo && Field.FieldType.IsAssignableTo(typeof(Delegate)))
         {
-            return null;
+            return $"cannot be stored, because it is code. Mark {_sourceName} with [field: JsonIgnore].";
         }
 
+        var property = _member as PropertyInfo;
+        if (JsonShape.Of(CheckedOptions.Plain.GetTypeInfo(owner.Type))?.Find(Name!) is { IsRestored: true } stored
+            && stored.Property.AttributeProvider is TypeMember declared
+            && _member.HasSameMetadataDefinitionAs(declared))
+        {
+            return stored.IsConditional
+                ? "would not come back. Remove its JsonIgnore condition, or its initial value."
+                : null;
+        }
+
+        bool canBeSet = property is null ? !Field.IsInitOnly : property.SetMethod is not null;
         string setter = property is null ? " and remove readonly" : " and give it an init accessor";
-        string ignore = Field.FieldType.IsAssignableTo(typeof(Delegate)) ? "[field: JsonIgnore]" : "[JsonIgnore]";
         return $"would not come back. To store it, mark {TypeNames.Of(Field.DeclaringType!)}.{_sourceName} with "
-            + $"[JsonInclude]{(canBeSet ? "" : setter)}. If it is only a cache, mark it with {ignore}.";
+            + $"[JsonInclude]{(canBeSet ? "" : setter)}. If it is only a cache, mark it with [JsonIgnore].";
     }
 
     private static PropertyInfo? PropertyOf(Type type, string name) =>
@@ -95,9 +100,4 @@ internal sealed class FieldLayout
     private static bool IsIgnored(TypeMember? member) =>
         member?.GetCustomAttribute<JsonIgnoreAttribute>(inherit: false)?.Condition
             is JsonIgnoreCondition.Always or JsonIgnoreCondition.WhenWriting or JsonIgnoreCondition.WhenReading;
-
-    private bool IsFilledOtherwise(Type owner) => _member.IsDefined(typeof(JsonObjectCreationHandlingAttribute))
-        || owner.GetConstructors().All(constructor => Array.Exists(
-            constructor.GetParameters(),
-            parameter => _sourceName.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
 }

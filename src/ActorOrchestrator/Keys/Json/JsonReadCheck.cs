@@ -7,12 +7,33 @@ namespace ActorOrchestrator.Keys.Json;
 /// <remarks>A rename looks like one member that is missing and another that is not read. Either alone is an addition or
 /// a removal. The scan only counts the members of each object, and parses an object only if they do not add up.
 /// </remarks>
-internal sealed class JsonReadCheck(JsonRole role)
+internal struct JsonReadCheck(JsonRole role)
 {
-    public JsonLoss? Find(ReadOnlySpan<byte> json, JsonShape? shape)
+    private bool _hasMissing;
+    private bool _mayHaveUnread;
+
+    // By name, with the type that lacks or has them. Null in the first pass.
+    private Dictionary<string, JsonShape>? _missing;
+    private Dictionary<string, JsonShape>? _unread;
+
+    public static JsonLoss? Find(ReadOnlySpan<byte> json, JsonShape? shape, JsonRole role)
     {
-        var reader = new Utf8JsonReader(json);
-        return shape is { HasObjects: true } && reader.Read() ? InValue(ref reader, shape) : null;
+        if (shape is not { HasObjects: true })
+        {
+            return null;
+        }
+
+        var check = new JsonReadCheck(role);
+        JsonLoss? loss = check.InDocument(json, shape);
+        if (loss is not null || !check._hasMissing || !check._mayHaveUnread)
+        {
+            return loss;
+        }
+
+        // A member that was moved into another object is missing in one place, and unknown in another.
+        check._missing = new(StringComparer.OrdinalIgnoreCase);
+        check._unread = new(StringComparer.OrdinalIgnoreCase);
+        return check.InDocument(json, shape) ?? check.FindMoved();
     }
 
     private static IEnumerable<string> NamesIn(JsonElement json, string list) =>
@@ -43,19 +64,57 @@ internal sealed class JsonReadCheck(JsonRole role)
         }
     }
 
+    private static string HowToKeepName(JsonMember renamed, string old, JsonShape shape)
+    {
+        string attribute = $"JsonPropertyName(\"{old}\")";
+        if (shape.Find(old) is { } alias)
+        {
+            return $"If the member was renamed, mark it with [{attribute}], and the computed {NameOf(alias)} with "
+                + "[JsonIgnore].";
+        }
+
+        string target = renamed.Property.AssociatedParameter is null ? "" : "property: ";
+        return $"If the member was renamed, keep its stored name with [{target}{attribute}].";
+    }
+
     private static string HowToDeclareRemoval(string name, JsonShape shape)
     {
         string type = TypeNames.Of(shape.Contract.Type);
-        if (shape.Find(name) is not null)
+        if (shape.Find(name) is { } computed)
         {
-            return $"If {name} is only computed, mark it with [JsonIgnore] in {type}.";
+            return $"To drop the stored {name} instead, only mark {type}.{NameOf(computed)} with [JsonIgnore].";
         }
 
         bool isIdentifier = name.Length > 0 && char.IsLetter(name[0]) && name.All(char.IsLetterOrDigit);
         string line = isIdentifier
             ? $"[JsonIgnore] public object? {char.ToUpperInvariant(name[0])}{name[1..]} => null;"
             : $"[JsonIgnore, JsonPropertyName(\"{name}\")] public object? Removed => null;";
-        return $"If {name} was removed, add this line to {type}: {line}";
+        return $"If {name} was removed, and its data may be dropped, add this line to {type}: {line}";
+    }
+
+    private static string NameOf(JsonMember member) =>
+        (member.Property.AttributeProvider as System.Reflection.MemberInfo)?.Name ?? member.Property.Name;
+
+    private JsonLoss? InDocument(ReadOnlySpan<byte> json, JsonShape shape)
+    {
+        var reader = new Utf8JsonReader(json);
+        return reader.Read() ? InValue(ref reader, shape) : null;
+    }
+
+    private readonly JsonLoss? FindMoved()
+    {
+        foreach ((string name, JsonShape owner) in _unread!)
+        {
+            if (_missing!.TryGetValue(name, out JsonShape? expected))
+            {
+                return new JsonLoss(
+                    $"has {name} in {TypeNames.Of(owner.Contract.Type)}, but this version expects it in "
+                    + $"{TypeNames.Of(expected.Contract.Type)}. If the member was moved, leave it where it was stored. "
+                    + HowToDeclareRemoval(name, owner));
+            }
+        }
+
+        return null;
     }
 
     private JsonLoss? InValue(ref Utf8JsonReader json, JsonShape? shape)
@@ -142,8 +201,11 @@ internal sealed class JsonReadCheck(JsonRole role)
         }
 
         bool isComplete = found == shape.Restored.Length;
+        _hasMissing |= !isComplete;
+        _mayHaveUnread |= mayHaveUnread;
         bool isHarmless = role switch
         {
+            _ when _missing is not null => isComplete && !mayHaveUnread,
             JsonRole.Stored => isComplete || !mayHaveUnread,
             JsonRole.Command => isComplete && !mayHaveUnread,
             _ => isComplete,
@@ -151,7 +213,7 @@ internal sealed class JsonReadCheck(JsonRole role)
         return isHarmless ? null : InChangedObject(JsonElement.ParseValue(ref start), shape, declared.Discriminator);
     }
 
-    private JsonLoss? InChangedObject(JsonElement json, JsonShape shape, string? discriminator)
+    private readonly JsonLoss? InChangedObject(JsonElement json, JsonShape shape, string? discriminator)
     {
         string[] defaults = [.. NamesIn(json, DefaultMembers.Name)];
         IEnumerable<string> known = json.EnumerateObject().Select(stored => stored.Name).Concat(defaults);
@@ -159,9 +221,8 @@ internal sealed class JsonReadCheck(JsonRole role)
         IEnumerable<string> unread = FindUnread(json, shape, discriminator);
         if (missing is [var first, ..] && unread.FirstOrDefault() is { } old)
         {
-            string reason = $"lacks {first.Property.Name} and has the unknown member {old}. If the member was renamed, "
-                + $"keep its stored name with [property: JsonPropertyName(\"{old}\")]. "
-                + HowToDeclareRemoval(old, shape);
+            string reason = $"lacks {first.Property.Name} and has the unknown member {old}. "
+                + $"{HowToKeepName(first, old, shape)} {HowToDeclareRemoval(old, shape)}";
             return new JsonLoss(reason) { IsUnknownMember = true };
         }
 
@@ -170,6 +231,19 @@ internal sealed class JsonReadCheck(JsonRole role)
             string reason = $"has the member {used}, which {TypeNames.Of(shape.Contract.Type)} lacks in this version. "
                 + $"Deploy a version that has it. {HowToDeclareRemoval(used, shape)}";
             return new JsonLoss(reason) { IsUnknownMember = true };
+        }
+
+        if (_missing is not null)
+        {
+            foreach (JsonMember member in missing)
+            {
+                _missing.TryAdd(member.Property.Name, shape);
+            }
+
+            foreach (string name in unread)
+            {
+                _unread!.TryAdd(name, shape);
+            }
         }
 
         JsonMember? needed = Array.Find(missing, member => member is { IsNeededValue: true, IsConditional: false });

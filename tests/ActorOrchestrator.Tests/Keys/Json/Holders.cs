@@ -41,7 +41,7 @@ internal static class Holders
                     holder.Write((T)inner.Create());
                     return holder;
                 },
-                value => $"{value?.GetType().Name}({(value is IHolder<T> holder ? inner.Describe(holder.Read()) : "")})",
+                value => value is IHolder<T> holder ? $"{value.GetType()}({inner.Describe(holder.Read())})" : "none",
                 isStored && inner.MustBeKept);
 
         GeneratedState Made<THolder>(Func<T, THolder> create, Func<THolder, T?> read, bool isStored = true) => new(

@@ -50,7 +50,8 @@ internal sealed class StateGenerator(Random random)
             Of<T[]>(items => items), Of<List<T>>(items => [.. items]), Of<Queue<T>>(items => new(items)),
             Of<ImmutableArray<T>>(items => [.. items]), Of<ImmutableList<T>>(items => [.. items]),
             Of<IEnumerable<T>>(items => items.Select(item => item)), Of<IReadOnlyList<T>>(items => [.. items]),
-            Of<IReadOnlyCollection<T>>(items => new Queue<T>(items)), Of<IList<T>>(items => new Collection<T>([.. items])),
+            Of<IReadOnlyCollection<T>>(items => new Queue<T>(items)),
+            Of<IList<T>>(items => new Collection<T>([.. items])),
             Of<ICollection<T>>(items => new LinkedList<T>(items)),
             Of<IImmutableList<T>>(items => ImmutableArray.Create(items)),
             Of<ICollection<T>>(items => new HashSet<T>(items), isPlain: false),
@@ -62,8 +63,7 @@ internal sealed class StateGenerator(Random random)
 
         GeneratedState Of<TDeclared>(Func<T[], TDeclared> create, bool isPlain = true) => new(
             typeof(TDeclared), () => create([(T)inner.Create(), (T)inner.Create()])!,
-            value => Describe(value, canAdd: typeof(TDeclared).IsInterface && value is ICollection<T> { IsReadOnly: false }
-                && typeof(TDeclared).IsAssignableTo(typeof(ICollection<T>))),
+            value => Describe(value, canAdd: typeof(TDeclared).IsAssignableTo(typeof(ICollection<T>))),
             isPlain && inner.MustBeKept);
 
         string Describe(object? value, bool canAdd)
@@ -75,10 +75,10 @@ internal sealed class StateGenerator(Random random)
 
             T[] items = [.. (IEnumerable<T>)value];
             int count = items.Length;
-            if (canAdd)
+            if (canAdd && value is ICollection<T> { IsReadOnly: false } collection)
             {
-                ((ICollection<T>)value).Add(items[0]);
-                count = ((ICollection<T>)value).Count;
+                collection.Add(items[0]);
+                count = collection.Count;
             }
 
             string elements = string.Join(", ", items.Select(item => inner.Describe(item)));

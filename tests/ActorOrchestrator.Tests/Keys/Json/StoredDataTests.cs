@@ -72,6 +72,20 @@ public sealed class StoredDataTests
     {
         Assert.Equal(900, Read<KeepsName>(Old, isMessage).Item);
         Assert.Equal(7, Read<DeclaresRemoval>(Old, isMessage).Row);
+        Assert.Equal(900, Read<KeepsNameBesideAlias>(Old, isMessage).Item);
+        Unreadable<Aliased>(
+            Old, isMessage,
+            $"$ {Renamed}. If the member was renamed, mark it with [JsonPropertyName(\"old\")], and the computed Old "
+            + "with [JsonIgnore].");
+    }
+
+    [Fact]
+    public void A_member_that_was_moved_into_another_object_is_refused()
+    {
+        const string Stored = """{"row":1,"pair":{"row":2},"item":900}""";
+
+        Unreadable<Outer>(Stored, isMessage: false, "$ has item in Outer, but this version expects it in Optional.");
+        Assert.Equal(1, Read<Outer>("""{"row":1,"pair":{"row":2},"note":9}""", isMessage: false).Pair.Item);
     }
 
     [Fact]
@@ -184,6 +198,14 @@ public sealed class StoredDataTests
 
     private sealed record ConditionalAndOld(
         int Row, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int Item, int Old);
+
+    private sealed record Outer(int Row, Optional Pair);
+
+    private sealed record KeepsNameBesideAlias(int Row, [property: JsonPropertyName("old")] int Item)
+    {
+        [JsonIgnore]
+        public int Old => Item;
+    }
 
     private sealed record Aliased(int Row, int Item = 0)
     {

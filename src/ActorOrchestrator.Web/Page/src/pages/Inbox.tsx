@@ -87,7 +87,11 @@ export function Inbox({ job }: { job: Pick<JobInfo, 'kind' | 'id'> }) {
         <Command label="Retry now" of={nameOf(entry)} route={withQuery('jobs/inbox/retry-now', name)} />
       )}
       {entry.isSaved && entry.lastError && (
-        <Command label="Retry" of={nameOf(entry)} route={withQuery('jobs/inbox/retry', { ...name, entry: entry.key })} />
+        <Command
+          label="Retry"
+          of={nameOf(entry)}
+          route={withQuery('jobs/inbox/retry', { ...name, entry: entry.key })}
+        />
       )}
       <Command
         label={entry.state === 'reminder' ? 'Cancel reminder' : 'Discard'}
