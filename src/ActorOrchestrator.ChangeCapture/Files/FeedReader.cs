@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Connect;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 
@@ -63,6 +64,7 @@ internal static class FeedReader
         ];
         StartPosition? start = Start(fields, source);
         ImmutableArray<string> accepted = debezium is null ? [] : fields.Words("accept-key-changes");
+        AcceptedGaps gaps = Accept(fields);
         fields.End();
         FeedSpec? spec = source is null || sink is null
             ? null
@@ -76,6 +78,7 @@ internal static class FeedReader
                 Start = start?.Text,
                 StartOffset = start?.Offset,
                 AcceptedKeyChanges = accepted,
+                Accept = gaps,
                 HashKey = hashKey,
                 HasSnapshot = hasSnapshot,
                 SendsDdl = sendsDdl,
@@ -100,6 +103,30 @@ internal static class FeedReader
         {
             Details = [.. mistakes],
         };
+
+    private static AcceptedGaps Accept(Fields fields)
+    {
+        if (fields.Child(AcceptedGaps.Field) is not { } tables)
+        {
+            return AcceptedGaps.None;
+        }
+
+        Dictionary<string, ImmutableArray<string>> entries = new(StringComparer.Ordinal);
+        foreach (string table in tables.Others)
+        {
+            ImmutableArray<string> kinds = tables.Words(table);
+            if (AcceptedGaps.Objection(table, kinds, GapKinds.All) is { } objection)
+            {
+                tables.Wrong(table, objection);
+            }
+            else
+            {
+                entries[table] = kinds;
+            }
+        }
+
+        return new AcceptedGaps(entries);
+    }
 
     private static DebeziumSpec? Debezium(Fields fields, SourceSpec? source)
     {

@@ -2,6 +2,7 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 
@@ -29,6 +30,9 @@ internal sealed class FeedSpec
 
     /// <summary>The topics whose keys may differ from those of the connector; <c>*</c> is a wildcard.</summary>
     public ImmutableArray<string> AcceptedKeyChanges { get; init; } = [];
+
+    /// <summary>The gaps that do not stop the feed, by the names in <see cref="GapKinds"/>.</summary>
+    public AcceptedGaps Accept { get; init; } = AcceptedGaps.None;
 
     public string HashKey { get; init; } = "";
 

@@ -4,6 +4,7 @@ using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Hosting;
 
@@ -13,7 +14,7 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
     private static readonly ImmutableArray<string> FixedFields =
         ["name", "source", "tables", "sink", "format", "debezium", "ddl"];
 
-    public FeedDefinition Definition { get; } = Define(name, builder.Tables, settings);
+    public FeedDefinition Definition { get; } = Define(name, builder, settings);
 
     public IEnumerable<string> Labels =>
     [
@@ -35,7 +36,7 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
             ? throw new SinkException($"This process has no handler for {unknown}.")
             : builder.CreateSink(services, feed);
 
-    private static FeedDefinition Define(string name, ImmutableArray<string> tables, string? settings)
+    private static FeedDefinition Define(string name, FeedBuilder builder, string? settings)
     {
         string subject = $"The feed {name}";
         JsonObject feed = string.IsNullOrWhiteSpace(settings) ? [] : FeedDefinition.TreeOf(settings, subject).Root;
@@ -44,8 +45,14 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
             throw FeedReader.Invalid(subject, [$"{field} cannot be set for a feed that is declared in code."]);
         }
 
+        if (!builder.Accepted.Entries.IsEmpty
+            && !feed.TryAdd(AcceptedGaps.Field, JsonSerializer.SerializeToNode(builder.Accepted.Entries)))
+        {
+            throw FeedReader.Invalid(subject, ["accept is given both in the settings and with Accept. Keep one."]);
+        }
+
         feed["name"] = name;
-        feed["tables"] = JsonSerializer.SerializeToNode(tables);
+        feed["tables"] = JsonSerializer.SerializeToNode(builder.Tables);
         feed["sink"] = new JsonObject { ["type"] = FeedLabels.SinkType };
         feed["truncate"] ??= "true";
         return FeedDefinition.Declare(feed);

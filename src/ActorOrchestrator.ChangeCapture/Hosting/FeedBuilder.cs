@@ -1,9 +1,11 @@
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Keys.Json;
+using ActorOrchestrator.MySql.Files;
 using Akka;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -34,6 +36,8 @@ public sealed class FeedBuilder
     ];
 
     internal List<string> RemovedTables { get; } = [];
+
+    internal AcceptedGaps Accepted { get; private set; } = AcceptedGaps.None;
 
     internal ImmutableArray<Route> Routes => [.. _routes];
 
@@ -122,6 +126,24 @@ public sealed class FeedBuilder
     public FeedBuilder RemoveTable(string table)
     {
         RemovedTables.Add($"{RuleOf(table)}");
+        return this;
+    }
+
+    /// <summary>Accepts that the application misses some changes of a table. Without this call, a feed of
+    /// <c>AddMySqlFeed</c> stops before a gap that it cannot repair, and its error names the kind.</summary>
+    /// <param name="gaps">Kinds of gaps, as in the field <c>accept</c> of a feed file, such as <c>cascades</c> or
+    /// <c>truncates</c>.</param>
+    /// <exception cref="ArgumentException">No kind is given, or a kind is unknown.</exception>
+    public FeedBuilder Accept(string table, params string[] gaps)
+    {
+        ArgumentNullException.ThrowIfNull(gaps);
+        string rule = $"{RuleOf(table)}";
+        if (AcceptedGaps.Objection(rule, gaps, GapKinds.All) is { } objection)
+        {
+            throw new ArgumentException(objection, nameof(gaps));
+        }
+
+        Accepted = new AcceptedGaps([.. Accepted.Entries, new(rule, [.. gaps])]);
         return this;
     }
 

@@ -16,6 +16,18 @@ public sealed class FeedFileTests
     private static readonly ChangeOrigin Origin = new(7, DateTimeOffset.UnixEpoch) { Connector = "mysql" };
 
     [Fact]
+    public void Accepted_gaps_are_stored_with_the_feed_and_an_unknown_kind_is_refused()
+    {
+        FeedSpec spec = FeedDefinition.Parse(Head + "accept: { shop.items: [cascades] }").Unresolved();
+        Assert.True(spec.Accept.Accepts(new("shop", "items"), GapKinds.Cascades));
+        Assert.False(spec.Accept.Accepts(new("shop", "items"), GapKinds.Truncates));
+
+        FeedException refusal = Assert.Throws<FeedException>(() => FeedDefinition.Parse(Head + "accept: { a.b: all }"));
+        Assert.StartsWith(
+            "line 5: accept.a.b: 'all' is not a kind of gap.", Assert.Single(refusal.Details), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void All_mistakes_are_told_at_once_with_their_lines_and_without_secrets() => Assert.Equal<string>(
         [
             "line 1: name: It must be 1 to 63 of a-z, 0-9, - and _.",
