@@ -33,9 +33,8 @@ internal static class Errors
         new(
             "AO-CAP-8105",
             "The changes of a table cannot be decoded.",
-            "Its definition at that position is unknown, or a session did not use binlog_row_image = FULL.",
-            "For an unknown definition, run `ao feed snapshot NAME TABLE`, or grant a missing SELECT and "
-                + "replay. Otherwise set FULL, reconnect the writers, and run `ao feed resume NAME --snapshot`."),
+            "A session did not use binlog_row_image = FULL.",
+            "Set FULL, reconnect the writers, and run `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8106",
             "Another client is reading the binlog with the feed's server id.",
@@ -59,19 +58,13 @@ internal static class Errors
         new(
             "AO-CAP-8110",
             "A setting of the source or of a table puts changes at risk.",
-            "A foreign key cascades, binlog retention is too short, TLS is off, a variable has changed, or "
-                + "binlog_row_metadata is not FULL.",
+            "Binlog retention is too short, TLS is off, a variable has changed, or binlog_row_metadata is not FULL.",
             "Follow the advice in the message. It disappears when its cause is fixed."),
         new(
             "AO-CAP-8111",
             "The source does not have the history that the feed has sent.",
             "It was restored from a backup, its binlog was reset, or a replica was promoted without all transactions.",
             "Empty the consumer's tables, and run `ao feed resume NAME --snapshot`. Or add a host with that history."),
-        new(
-            "AO-CAP-8112",
-            "Changes may be missing from the binlog that the feed has read.",
-            "The server filters its binlog or its replication, or two hosts differ in errant transactions.",
-            "Remove the filter. If tables of the feed were affected, run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8113",
             "A feed cannot start at the given position or time.",
@@ -93,35 +86,20 @@ internal static class Errors
             "Its primary key is not AUTO_INCREMENT, or too many rows changed while the backlog was sent.",
             "Let the previous publisher empty the table before the first start, or use increasing keys."),
         new(
-            "AO-CAP-8117",
-            "A BIGINT UNSIGNED was sent as a negative number.",
-            "Avro's long cannot hold values above 2^63-1.",
-            "Set bigint.unsigned.handling.mode to precise, and run `ao feed snapshot NAME TABLE`."),
-        new(
             "AO-CAP-8118",
             "A `where` condition compares text differently from the server.",
             "The condition is case-sensitive, but the column's collation is not.",
             "List every spelling in the condition."),
         new(
+            "AO-CAP-8119",
+            "A feed stops before changes that it cannot send.",
+            "The binlog lacks rows, as after a cascade, a TRUNCATE or a filter, or the format cannot hold a value.",
+            "Apply the remedy in the message, or paste its `accept` line. Then run `ao feed resume NAME`."),
+        new(
             "AO-CAP-8120",
             "A protected column would be sent unmasked.",
             "Its table or the column was renamed or copied, so its rule to mask, hash or drop it no longer matches.",
             "Add the column rule that the message names, apply the file, and run `ao feed resume NAME`."),
-        new(
-            "AO-CAP-8121",
-            "Rows were removed from a table without delete events.",
-            "The table or a partition was truncated, dropped, exchanged or renamed. The binlog lacks these rows.",
-            "Remove the rows at the consumer. For whole tables, set `truncate: true` or implement OnTruncateAsync."),
-        new(
-            "AO-CAP-8122",
-            "Rows were added to a table without insert events.",
-            "With `snapshot: none`, a table was renamed into the feed, or received a partition or tablespace.",
-            "Run `ao feed snapshot NAME TABLE`."),
-        new(
-            "AO-CAP-8123",
-            "A session logs statements instead of rows.",
-            "The statements name other tables, but a trigger, view or function may have changed captured tables.",
-            "Set binlog_format = 'ROW', reconnect the applications, and run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8124",
             "A transaction was skipped.",
@@ -133,20 +111,15 @@ internal static class Errors
             "It is misspelled, the table does not exist yet, or the account cannot see it.",
             "Correct the rule, unless the table will be created later."),
         new(
-            "AO-CAP-8126",
-            "Older notes of a feed are not shown.",
-            "A status keeps 10 notes; new ones replace old ones.",
-            "Read them in the capture's log."),
-        new(
             "AO-CAP-8127",
-            "Rows may have changed without row events.",
-            "A table was swapped with a copy, or altered in a way that can truncate values or drop rows.",
-            "If its rows are different now, run `ao feed snapshot NAME TABLE`, and remove lost rows at the consumer."),
+            "A column that actors read has taken the name of another.",
+            "The feed sends the table again. But if the column chooses the actor, the former actors keep their rows.",
+            "If it does, remove those rows from the actors."),
         new(
             "AO-CAP-8128",
             "Rows were sent with an inexact table definition.",
-            "The feed started before a DDL, a DDL was not logged, or an ENUM or SET member is shown with `?`.",
-            "If a default, BOOLEAN, UUID or such a member is affected, run `ao feed snapshot NAME TABLE`."),
+            "The feed started before a DDL, or a DDL was not logged. Names, types and values are those of the binlog.",
+            "If the schema of a message needs the former default, BOOLEAN or UUID, correct it at the consumer."),
         new(
             "AO-CAP-8129",
             "A feed skips keys that contain the cluster's credentials.",

@@ -1,3 +1,5 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+
 namespace ActorOrchestrator.ChangeCapture;
 
 /// <summary>A feed's file is invalid, a command is refused, or a feed cannot continue.</summary>
@@ -23,6 +25,9 @@ public sealed class FeedException : Exception
 
     /// <summary>How long the sink has asked to be left alone.</summary>
     internal TimeSpan RetryAfter { get; init; }
+
+    /// <summary>Gaps of one kind that stay when their cause is removed. They are stored with the checkpoint.</summary>
+    internal ImmutableArray<Gap> Lasting { get; init; } = [];
 
     internal Finding Finding => new(Code, string.Join(' ', [Reason, .. Details])) { IsPassing = !IsFinal };
 }

@@ -18,6 +18,9 @@ public sealed class BinlogException : Exception
     /// <summary>What went wrong.</summary>
     public BinlogErrorKind Kind { get; }
 
+    /// <summary>Set if the binlog continues under a new base name: where, without a gap.</summary>
+    internal Positions.BinlogPosition? ContinuesAt { get; init; }
+
     /// <summary>The code under which the list of errors explains it.</summary>
     public string Code { get; }
 

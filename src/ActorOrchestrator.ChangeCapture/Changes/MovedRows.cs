@@ -4,14 +4,12 @@ using static ActorOrchestrator.ChangeCapture.Changes.TableStep;
 namespace ActorOrchestrator.ChangeCapture.Changes;
 
 /// <summary>What a feed does about the rows that one statement moves without row events. Pure.</summary>
-/// <remarks>Rows that come get a snapshot, and a table that is emptied gets a message, where the file allows it. All
-/// else gets a note, so no step on a table of the feed goes unanswered.</remarks>
+/// <remarks>Rows that leave are repaired by a truncate message, and rows that come or change by a snapshot, where the
+/// file allows those. All else is a <see cref="Gap"/>, so no step on a table of the feed goes unanswered.</remarks>
 internal sealed class MovedRows
 {
     private readonly FeedSpec _spec;
-    private readonly List<(QualifiedName Table, string By)> _left = [];
-    private readonly List<(QualifiedName Table, string By)> _came = [];
-    private readonly List<(QualifiedName Table, string By)> _doubted = [];
+    private readonly List<(Gap Gap, string By)> _gaps = [];
 
     public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps)
     {
@@ -36,7 +34,7 @@ internal sealed class MovedRows
                     Come(step.Table, came.By);
                     break;
                 case Rewritten rewritten:
-                    Doubt(step.Table, rewritten.By);
+                    Rewrite(step.Table, rewritten.By);
                     break;
                 default:
                     break;
@@ -49,30 +47,28 @@ internal sealed class MovedRows
     /// <summary>The tables whose consumers are told to forget all rows.</summary>
     public List<QualifiedName> Truncates { get; } = [];
 
-    public List<QualifiedName> Snapshots { get; } = [];
+    public HashSet<QualifiedName> Snapshots { get; } = [];
 
-    public IEnumerable<Finding> Notes =>
-    [
-        .. Grouped(_left, (tables, by) => new(
-            "AO-CAP-8121", $"Rows were removed from {tables} by {by}, without deletes. Remove them at the consumer.")),
-        .. Grouped(_came, (tables, by) => new(
-            "AO-CAP-8122",
-            $"Rows were added to {tables} by {by}, and were not sent. Run `ao feed snapshot {_spec.Name} TABLE`.")),
-        .. Grouped(_doubted, (tables, by) => new(
-            "AO-CAP-8127",
-            $"Rows of {tables} may have been changed by {by}, and nothing was sent. If so, run `ao feed snapshot "
-            + $"{_spec.Name} TABLE`, and remove lost rows at the consumer.")),
-    ];
-
-    private static IEnumerable<Finding> Grouped(
-        List<(QualifiedName Table, string By)> moves, Func<string, string, Finding> note) =>
-        moves.Distinct().GroupBy(move => move.By, move => move.Table, StringComparer.Ordinal).Select(same =>
+    /// <exception cref="FeedException">AO-CAP-8119: a step is neither repaired nor accepted.</exception>
+    public void RequireNoGap()
+    {
+        if (_gaps is [])
         {
-            string names = string.Join(", ", same.Take(Limits.Notes)
-                .Select(table => table.Table is "" ? table.Schema : $"{table.Schema}.{table.Table}"));
-            int more = same.Count() - Limits.Notes;
-            return note(more > 0 ? $"{names} and {more} more" : names, same.Key);
-        });
+            return;
+        }
+
+        IEnumerable<string> problems = _gaps.GroupBy(one => (one.Gap.Kind, one.By), one => one.Gap)
+            .Select(same => Describe(same.Key.Kind, same.Key.By, Gap.Names(same)));
+        string repair = _spec.Debezium is null
+            ? "With truncate: true (format debezium) and snapshot: initial, a feed repairs this by itself."
+            : "A connector's feed repairs only a TRUNCATE, if skipped.operations lacks t.";
+        throw Gap.Stop(
+            _spec, [.. _gaps.Select(one => one.Gap).Distinct()], $"{string.Join(' ', problems)} {repair}");
+    }
+
+    private static string Describe(string kind, string by, string tables) => kind is GapKinds.Truncates
+        ? $"The consumer would keep rows that were removed from {tables} by {by}."
+        : $"The consumer would miss rows that were added to or changed in {tables} by {by}.";
 
     /// <summary>Only the outcome counts: a name that a table has within the statement never had its rows.</summary>
     private void Rename(IEnumerable<Renamed> renames)
@@ -91,8 +87,8 @@ internal sealed class MovedRows
             }
         }
 
-        // An online schema change swaps a table with a copy that has the same rows as a rule, so a snapshot would be
-        // waste. But a new unique key drops rows from the copy, and people reload tables under the same names.
+        // An online schema change swaps a table with a copy that has the same rows as a rule, so users may accept it.
+        // But a new unique key drops rows from the copy, and people reload tables under the same names.
         bool IsSwapped(QualifiedName table) =>
             moves.Exists(move => move.From == table && TableFilter.IsShadow(move.To))
             && moves.Exists(move => move.To == table && TableFilter.IsShadow(move.From));
@@ -105,7 +101,9 @@ internal sealed class MovedRows
 
             if (IsSwapped(to))
             {
-                Doubt(to, "a swap with a copy, as in an online schema change");
+                const string By = "a swap with a copy, as in an online schema change";
+                Leave(to, By, isAll: false);
+                Rewrite(to, By);
             }
             else
             {
@@ -123,21 +121,48 @@ internal sealed class MovedRows
         }
 
         // Debezium has no truncate for a DROP or a RENAME.
-        if (isAll && _spec.SendsTruncates && (_spec.Debezium is null || by is "TRUNCATE"))
+        bool canTruncate =
+            _spec.SendsTruncates && table.Table is not "" && (_spec.Debezium is null || by is "TRUNCATE");
+        if (isAll && canTruncate)
         {
             Truncates.Add(table);
+            return;
+        }
+
+        // Sending the rest of a large table again takes long, so a gap that is accepted is not repaired.
+        var gap = new Gap(table, GapKinds.Truncates);
+        if (!gap.Stops(_spec))
+        {
+            return;
+        }
+
+        if (canTruncate && _spec.HasSnapshot)
+        {
+            Truncates.Add(table);
+            Snapshots.Add(table);
         }
         else
         {
-            _left.Add((table, by));
+            _gaps.Add((gap, by));
         }
     }
 
-    private void Doubt(QualifiedName table, string by)
+    private void Rewrite(QualifiedName table, string by)
     {
-        if (_spec.Filter.Passes(table) && !_spec.IsOutbox)
+        var gap = new Gap(table, GapKinds.UnloggedChanges);
+        if (!_spec.Filter.Passes(table) || _spec.IsOutboxTable(table) || !gap.Stops(_spec))
         {
-            _doubted.Add((table, by));
+            return;
+        }
+
+        // The consumers of a connector do not expect a snapshot that nobody has asked for.
+        if (_spec.HasSnapshot && _spec.Debezium is null)
+        {
+            Snapshots.Add(table);
+        }
+        else
+        {
+            _gaps.Add((gap, by));
         }
     }
 
@@ -148,13 +173,14 @@ internal sealed class MovedRows
             return;
         }
 
+        var gap = new Gap(table, GapKinds.UnloggedChanges);
         if (_spec.HasSnapshot)
         {
             Snapshots.Add(table);
         }
-        else
+        else if (gap.Stops(_spec))
         {
-            _came.Add((table, by));
+            _gaps.Add((gap, by));
         }
     }
 }

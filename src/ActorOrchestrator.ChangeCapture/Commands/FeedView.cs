@@ -167,7 +167,7 @@ public sealed record FeedView(string Name, FeedState State)
             Snapshot = status.Checkpoint.Snapshots is [var job, ..]
                 ? new SnapshotProgress(job.Table is "" ? null : $"{job.Schema}.{job.Table}", job.Rows, job.Left)
                 : null,
-            Notes = expiry is null || isLate ? NoteList.Shown(status) : [$"{expiry}", .. NoteList.Shown(status)],
+            Notes = expiry is null || isLate ? status.Notes : [$"{expiry}", .. status.Notes],
         };
     }
 }

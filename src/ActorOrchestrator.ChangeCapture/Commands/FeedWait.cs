@@ -17,9 +17,9 @@ internal static class FeedWait
             throw new FeedException(feed.Code ?? "AO-CAP-8305", $"The feed {feed.Name} has failed. {feed.Reason}");
         }
 
-        // A feed that is close to the end of the binlog's retention, or has a gap in a table, warns but is running.
+        // A feed that is close to the end of the binlog's retention warns but is running.
         bool isRunning = feed.State is FeedState.Normal
-            || feed is { State: FeedState.Warning, Code: LogExpiry.Code or TableGaps.Code };
+            || feed is { State: FeedState.Warning, Code: LogExpiry.Code };
         bool isPaused = feed is { State: FeedState.Stopped, IsHeld: false };
         if (isRunning || isPaused)
         {

@@ -1,5 +1,4 @@
 using ActorOrchestrator.ChangeCapture.Changes;
-using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Sources;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -97,15 +96,6 @@ internal sealed class HandlerBatch(
     private Task TruncateAsync(Change change)
     {
         HandlerRoute[] handlers = [.. HandlersOf(change).Where(route => route.TakesTruncates)];
-        if (RoutesOf(change).FirstOrDefault(route => !route.TakesTruncates) is { } unaware)
-        {
-            var note = new Finding(
-                "AO-CAP-8121",
-                $"{change.Table} was truncated, dropped or renamed. {unaware.Name} has no OnTruncateAsync, and gets "
-                + "no deletes: remove the rows in the application.");
-            feed.Note(NoteList.Dated(note, change.Origin.Time));
-        }
-
         InTransaction.UnionWith(handlers);
         return CallAsync(handlers, handler => handler.OnTruncateAsync($"{change.Table}", change.Ts, cancel));
     }

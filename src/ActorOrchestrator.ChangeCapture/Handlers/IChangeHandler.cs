@@ -31,8 +31,8 @@ public interface IChangeHandler
     /// <param name="table">Such as <c>shop.orders</c>.</param>
     Task OnSnapshotEndAsync(string table, CancellationToken cancel) => Task.CompletedTask;
 
-    /// <summary>Called when a table was truncated, dropped or renamed. If no handler of the table implements this
-    /// method, the feed leaves the note AO-CAP-8121.</summary>
+    /// <summary>Called when a table was truncated, dropped or renamed. Without this method, the feed waits before
+    /// such a statement (AO-CAP-8119), unless <see cref="FeedBuilder.Accept"/> has accepted it.</summary>
     /// <param name="table">Such as <c>shop.orders</c>.</param>
     /// <param name="ts">The rows with a smaller <see cref="Change.Ts"/> are gone.</param>
     Task OnTruncateAsync(string table, long ts, CancellationToken cancel) => Task.CompletedTask;

@@ -75,9 +75,6 @@ internal sealed record StatusRecord : StoredRecord
 
     /// <summary>What did not stop the feed, but should be known.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
-
-    /// <summary>How many notes have made room for newer ones.</summary>
-    public long NotesDropped { get; init; }
 }
 
 /// <summary>A place between two transactions, together with how far the snapshots are there.</summary>
@@ -100,7 +97,7 @@ internal sealed record Cursor
     /// <summary>The ids of later transactions that are not sent.</summary>
     public ImmutableArray<string> Skips { get; init; } = [];
 
-    /// <summary>Null if all changes could be decoded.</summary>
+    /// <summary>Null unless the binlog is known to lack changes.</summary>
     public TableGaps? Gaps { get; init; }
 
     /// <summary>Null for a feed that never had column rules.</summary>

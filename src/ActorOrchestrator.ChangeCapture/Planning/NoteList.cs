@@ -40,17 +40,8 @@ internal static class NoteList
 
         string oldest = counted.GroupBy(old => old.Split(' ')[0], StringComparer.Ordinal)
             .MaxBy(same => same.Count())!.First();
-        return status with
-        {
-            Notes = others.Remove(oldest, StringComparer.Ordinal).Add(text),
-            NotesDropped = status.NotesDropped + 1,
-        };
+        return status with { Notes = others.Remove(oldest, StringComparer.Ordinal).Add(text) };
     }
-
-    /// <summary>With a line for those that have made room.</summary>
-    public static ImmutableArray<string> Shown(StatusRecord status) => status.NotesDropped is 0
-        ? status.Notes
-        : status.Notes.Add($"AO-CAP-8126  Older notes are only in the capture's log: {status.NotesDropped}.");
 
     private static string SubjectOf(string note) => note.Split(LastAt)[0];
 }

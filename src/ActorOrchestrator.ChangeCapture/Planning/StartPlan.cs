@@ -28,7 +28,7 @@ internal static class StartPlan
         }
 
         status = WithStart(WithRules(WithRemovals(status, feed, spec), spec), spec);
-        Cursor cursor = status.Checkpoint with { Gaps = status.Checkpoint.Gaps?.Within(spec.Filter) };
+        Cursor cursor = status.Checkpoint with { Gaps = status.Checkpoint.Gaps?.Within(spec) };
         if (spec.HasSnapshot && !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal))
         {
             cursor = SnapshotPlan.Queue(cursor, new SnapshotJob
@@ -61,11 +61,22 @@ internal static class StartPlan
                 cursor = cursor with { Gaps = cursor.Gaps?.Without(new TableFilter(request.Snapshot)) };
             }
 
-            status = status with { Notes = [], NotesDropped = 0 };
+            status = status with { Notes = [] };
         }
 
         bool isSame = FileOf(feed, status).Equals(status.Sent?.File, StringComparison.Ordinal);
         return status with { Checkpoint = cursor, Tables = spec.Tables, Sent = isSame ? status.Sent : null };
+    }
+
+    /// <summary>The consumer has no rows of a table that has yet to get its first snapshot, and so misses none.
+    /// </summary>
+    public static StatusRecord WithGaps(StatusRecord status, IEnumerable<Gap> found)
+    {
+        Cursor cursor = status.Checkpoint;
+        Gap[] gaps = [.. found.Where(gap => !SnapshotPlan.Awaits(cursor, gap.Table))];
+        return gaps is [] || cursor.Position is null
+            ? status
+            : status with { Checkpoint = cursor with { Gaps = TableGaps.Of(cursor.Position, gaps) } };
     }
 
     /// <summary>See <see cref="SentMark.File"/>.</summary>

@@ -31,9 +31,6 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     /// <summary>Says what a slow write is waiting for; null if the sink cannot tell.</summary>
     public Func<string?> SinkWaitsFor { get; set; } = static () => null;
 
-    /// <summary>The feed's name, for the commands that a warning advises.</summary>
-    public string Feed { get; init; } = "";
-
     public StatusRecord Status
     {
         get
@@ -129,11 +126,6 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         lock (_gate)
         {
             (FeedState state, Finding? why, DateTimeOffset? nextTry) = Judge(elapsed);
-            if (state is FeedState.Normal && _status.Checkpoint.Gaps is { } gaps)
-            {
-                (state, why) = (FeedState.Warning, gaps.Warning(Feed));
-            }
-
             double seconds = Math.Max((elapsed - _counted.At).TotalSeconds, Limits.StatusInterval.TotalSeconds);
             _status = _status with
             {

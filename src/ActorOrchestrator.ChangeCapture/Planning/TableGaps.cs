@@ -1,65 +1,53 @@
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Planning;
 
-/// <summary>The tables of which changes could not be decoded, and were not sent. The feed warns until an operator asks
-/// for their snapshot or a replay. Pure.</summary>
-/// <param name="Since">The position before the first such change.</param>
+/// <summary>The tables whose changes the binlog has begun to lack. Removing the cause, such as a filter or a foreign
+/// key, does not bring those changes back. So this is stored, and stops the feed until an operator asks for a snapshot
+/// or a new position, or the file accepts it. Pure.</summary>
+/// <param name="Since">The checkpoint at which it was found.</param>
 /// <param name="Tables">As rules.</param>
 internal sealed record TableGaps(string Since, ImmutableArray<string> Tables)
 {
-    public const string Code = "AO-CAP-8105";
-
-    /// <summary>A status is written every second, so more tables than these are recorded as all.</summary>
-    private const int MaxTables = 32;
+    /// <summary>A status has to fit into one value of etcd.</summary>
+    private const int MaxTables = 2_000;
     private const string All = "*.*";
 
-    public static string Cause(string tables) =>
-        $"Changes of {tables} cannot be decoded: the binlog has no column names, and the table's definition at that "
-        + "position is unknown.";
+    /// <summary>One of <see cref="GapKinds"/>.</summary>
+    public string Kind { get; init; } = GapKinds.UnloggedChanges;
 
-    public static string SnapshotCommand(string feed, IEnumerable<string> tables) =>
-        $"`ao feed snapshot {feed} {string.Join(' ', tables.Select(ForShell))}`";
-
-    public TableGaps Add(QualifiedName table)
-    {
-        string rule = $"{TableRule.Of(table)}";
-        if (Tables is [All] || Tables.Contains(rule, StringComparer.Ordinal))
+    /// <param name="since">The checkpoint.</param>
+    /// <param name="gaps">At least one, and all of one kind.</param>
+    public static TableGaps Of(string since, IReadOnlyList<Gap> gaps) =>
+        new(since, gaps.Count > MaxTables ? [All] : [.. gaps.Select(gap => $"{TableRule.Of(gap.Table)}")])
         {
-            return this;
-        }
-
-        return this with { Tables = Tables.Length < MaxTables ? Tables.Add(rule) : [All] };
-    }
+            Kind = gaps[0].Kind,
+        };
 
     /// <returns>Null if the snapshot covers them all.</returns>
-    public TableGaps? Without(TableFilter snapshot)
+    public TableGaps? Without(TableFilter snapshot) => Except(table => snapshot.Passes(NameOf(table)));
+
+    /// <returns>Null if none of them still stops the feed.</returns>
+    public TableGaps? Within(FeedSpec spec) => Except(table =>
+        (table is not All && !spec.Filter.Passes(NameOf(table))) || !new Gap(NameOf(table), Kind).Stops(spec));
+
+    public FeedException Stop(FeedSpec spec)
     {
-        ImmutableArray<string> rest = Tables.RemoveAll(table => snapshot.Passes(NameOf(table)));
-        return rest.IsEmpty ? null : this with { Tables = rest };
+        Gap[] gaps = [.. Tables.Select(table => new Gap(NameOf(table), Kind))];
+        string cause = Kind is GapKinds.Cascades ? "that foreign keys cascade to" : "of";
+        return Gap.Stop(
+            spec, gaps,
+            $"Since {Since}, the feed cannot read all changes {cause} {Gap.Names(gaps)}. {SourceAdvice.CopyAgain}");
     }
-
-    /// <returns>Null if none of them is still part of the feed.</returns>
-    public TableGaps? Within(TableFilter feed)
-    {
-        ImmutableArray<string> rest = Tables.RemoveAll(table => table is not All && !feed.Passes(NameOf(table)));
-        return rest.IsEmpty ? null : this with { Tables = rest };
-    }
-
-    public Finding Warning(string feed) => new(
-        Code,
-        $"{Cause(Tables is [All] ? "many tables" : string.Join(", ", Tables.Take(Limits.Notes)))} They were not sent; "
-        + $"all other changes continue. Run {SnapshotCommand(feed, Tables)} to send the current rows. Rows that were "
-        + "deleted stay at the consumer. If the account only lacked SELECT on the table, grant it and resume the feed "
-        + $"from {Since} instead.");
-
-    private static string ForShell(string rule) => rule.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '.')
-        ? rule
-        : $"'{rule.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static QualifiedName NameOf(string rule)
     {
         var parsed = TableRule.Parse(rule);
         return new(parsed.Schema.Text, parsed.Table.Text);
     }
+
+    private TableGaps? Except(Predicate<string> isOver) =>
+        Tables.RemoveAll(isOver) is [_, ..] rest ? this with { Tables = rest } : null;
 }

@@ -1,5 +1,4 @@
 using ActorOrchestrator.ChangeCapture.Changes;
-using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
@@ -16,7 +15,7 @@ internal sealed class Delivery(
 {
     private readonly RowRules _rules = new(spec);
     private readonly FeedSignals _signals = new(spec);
-    private readonly UnsignedOverflow? _overflow = UnsignedOverflow.For(spec.Debezium);
+    private readonly InexactValues _inexact = new(spec);
 
     // Its result is completed in turn, once the commit is over.
     private volatile TaskCompletionSource<TaskCompletionSource> _commit = new();
@@ -124,7 +123,8 @@ internal sealed class Delivery(
                     await Task.WhenAny(read ?? stopped, (Task?)write ?? _commit.Task, room ?? stopped, stopped)
                         .ConfigureAwait(false);
                 }
-                else if (write is not null && read.Exception?.InnerException is FeedException { IsFinal: true })
+                else if (write is not null
+                    && read.Exception?.InnerException is FeedException failure && IsStop(failure))
                 {
                     // What came before is delivered first, so that the feed fails right at the cause.
                     await Task.WhenAny(write, stopped).ConfigureAwait(false);
@@ -132,12 +132,9 @@ internal sealed class Delivery(
                 else
                 {
                     await read.ConfigureAwait(false);
-                    read = null;
-                    SchemaWatch? schema = writer.Handlers?.Schema;
-                    if ((schema is null ? pieces.Current : schema.Admit(pieces.Current)) is { } piece)
-                    {
-                        await AddAsync(piece, ending.Token).ConfigureAwait(false);
-                    }
+                    read = await TakeAsync(pieces.Current, ending.Token).ConfigureAwait(false) is { } gap
+                        ? Task.FromException<bool>(gap)
+                        : null;
                 }
             }
         }
@@ -156,6 +153,27 @@ internal sealed class Delivery(
             // What they throw now has the cause that ends the loop, or comes again with the next run.
             await Task.WhenAll(last, read ?? last).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await pieces.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    private static bool IsStop(FeedException failure) => failure.IsFinal || failure.Code is Gap.Code;
+
+    /// <returns>The gap at which the feed has to stop, once it has delivered what came before; null for none.</returns>
+    private async ValueTask<FeedException?> TakeAsync(Piece read, CancellationToken stop)
+    {
+        try
+        {
+            SchemaWatch? schema = writer.Handlers?.Schema;
+            if ((schema is null ? read : schema.Admit(read)) is { } piece)
+            {
+                await AddAsync(piece, stop).ConfigureAwait(false);
+            }
+
+            return null;
+        }
+        catch (FeedException gap) when (gap.Code is Gap.Code)
+        {
+            return gap;
         }
     }
 
@@ -247,9 +265,9 @@ internal sealed class Delivery(
             _rules.Apply(change, changes);
         }
 
-        foreach (Finding note in _overflow?.NotesOf(changes) ?? [])
+        foreach (Change change in changes)
         {
-            Note(note);
+            _inexact.Check(change);
         }
 
         // The marks count what was sent before too.

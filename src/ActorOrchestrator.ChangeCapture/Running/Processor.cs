@@ -70,10 +70,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
                 Stored<StatusRecord>? stored = await _store.ReadAsync(stop).ConfigureAwait(false);
                 if (stored is not { Value: null })
                 {
-                    return new StatusBoard(StartPlan.Inherit(stored?.Value, order), scope.Time.GetElapsedTime(0))
-                    {
-                        Feed = order.Name,
-                    };
+                    return new StatusBoard(StartPlan.Inherit(stored?.Value, order), scope.Time.GetElapsedTime(0));
                 }
 
                 // It may hold a checkpoint, so it is not overwritten.
@@ -125,6 +122,11 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
                 Exception shown = board.Redactor.IsRevealedBy(failure) ? board.Redactor.Redact(failure) : failure;
                 scope.Log.FeedFailed(
                     why.Code, order.Name, board.Redactor.Redact(why.Reason), failure is FeedException ? null : shown);
+                if (failure is FeedException { Lasting: [_, ..] gaps })
+                {
+                    board.Change(status => StartPlan.WithGaps(status, gaps));
+                }
+
                 board.End(FeedState.Failed, why);
                 return;
             }
@@ -254,6 +256,11 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         if (old.Position is { } given && !given.Equals(start.Position, StringComparison.Ordinal))
         {
             scope.Log.PositionGivenUp(order.Name, given);
+        }
+
+        if (start.Gaps is { } gaps)
+        {
+            throw gaps.Stop(spec);
         }
 
         if (start.Position is null)

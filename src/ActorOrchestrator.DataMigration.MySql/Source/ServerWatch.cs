@@ -10,6 +10,7 @@ internal sealed class ServerWatch : IAsyncDisposable
 {
     private readonly SourceScope _scope;
     private ImmutableArray<SourceFinding> _reported;
+    private object? _repeatable;
 
     private ServerWatch(SourceScope scope, SourceMonitor source) => (_scope, Source) = (scope, source);
 
@@ -71,6 +72,24 @@ internal sealed class ServerWatch : IAsyncDisposable
             ? $"{first} has a foreign key with CASCADE or SET NULL that the task has not created in the target, so the "
                 + $"changes that it makes are not moved. To get them, {_scope.StartOver}"
             : null;
+    }
+
+    /// <summary>A server that logs its own cascades was not asked whether the target can repeat them. But it does not
+    /// log those of an older primary, and did not before its upgrade.</summary>
+    /// <exception cref="RunnerException">AO-SRC-4617.</exception>
+    public void RequireRepeatableCascades(LogPosition at)
+    {
+        if (!Source.Server.LogsCascades || ReferenceEquals(_repeatable, Source.State.Tables))
+        {
+            return;
+        }
+
+        foreach (TableName child in Source.State.Tables.Where(one => one.Value.HasCascade).Select(one => one.Key))
+        {
+            UpstreamTables.CheckCascades(_scope, child, Tracked(child, at)?.Schema.ForeignKeys ?? []);
+        }
+
+        _repeatable = Source.State.Tables;
     }
 
     public ValueTask DisposeAsync() => Source.DisposeAsync();

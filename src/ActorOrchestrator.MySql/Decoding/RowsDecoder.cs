@@ -11,6 +11,9 @@ internal sealed class RowsDecoder(ServerFacts server, int bytesMax)
     private const int EndsStatement = 1;
     private const int NoForeignKeyChecks = 2;
 
+    /// <summary>MySQL's USE_SQL_FOREIGN_KEY_F.</summary>
+    private const int SqlForeignKeys = 16;
+
     private readonly Dictionary<long, (ReadOnlyMemory<byte> Bytes, TableMap Table)> _tables = [];
     private long _tableBytes;
 
@@ -73,8 +76,10 @@ internal sealed class RowsDecoder(ServerFacts server, int bytesMax)
             Forget();
         }
 
+        bool logsCascades = server.Info.Flavor is ServerFlavor.MySql && (flags & SqlForeignKeys) != 0;
         return columns == 0 && images.Data.IsEmpty ? null
-            : table?.Columns.Length == columns ? new(table, change, images, (flags & NoForeignKeyChecks) == 0)
+            : table?.Columns.Length == columns
+                ? new(table, change, images, (flags & NoForeignKeyChecks) == 0) { LogsCascades = logsCascades }
             : throw BinlogException.Corrupt("rows do not fit any table map");
     }
 

@@ -35,6 +35,13 @@ public sealed record RowsEvent : BinlogEvent
 
     internal RowImages Images { get; }
 
+    /// <summary>Whether the rows that its foreign keys have changed are in the binlog too. MySQL 9.6 says so in each
+    /// event, and not in those that it replicates from an older server.</summary>
+    internal bool LogsCascades { get; init; }
+
+    /// <summary>Whether foreign keys may have changed other rows without a trace in the binlog.</summary>
+    internal bool MayHideCascades => Change is not RowsKind.Insert && ForeignKeyChecks && !LogsCascades;
+
     /// <summary>The id of the session; null on MariaDB, which logs no BEGIN.</summary>
     internal long? Thread { get; init; }
 

@@ -71,7 +71,8 @@ internal sealed class ServerProfile
 
     public bool LogsReplicated => this["log_slave_updates"] is not "OFF" && this["log_replica_updates"] is not "OFF";
 
-    /// <summary>From MySQL 9.6 on, the rows that a foreign key changes are in the log.</summary>
+    /// <summary>From MySQL 9.6 on, the rows that a foreign key changes are in the log. This holds for the server's own
+    /// writes only, so a reader also has to ask each event.</summary>
     public bool LogsCascades => this["innodb_native_foreign_keys"] is "OFF";
 
     /// <summary>How long the variables say that the log is kept; null for ever.</summary>

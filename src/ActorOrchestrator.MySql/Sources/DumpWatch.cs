@@ -19,9 +19,11 @@ internal sealed class DumpWatch(SourceMonitor source)
     public void See(BinlogEvent? next, BinlogCheckpoint received)
     {
         // A restart would have ended this connection, so it is a reset that has cut the file off.
-        if (next is RotateEvent { BrokenOffAt: { } left } && left.FileNumber >= _firstLiveFile)
+        if (next is RotateEvent { BrokenOffAt: { } left } rotate && left.FileNumber >= _firstLiveFile)
         {
-            throw Reconnect("Its log was reset.");
+            throw rotate.Checkpoint is { Gtids: null, Position: { } first } && !HaveSameBaseName(left, first)
+                ? Renamed(left, first)
+                : Reconnect("Its log was reset.");
         }
 
         if (next is not null)
@@ -38,4 +40,18 @@ internal sealed class DumpWatch(SourceMonitor source)
 
     /// <summary>Servers say "purged" after a reset too. At the start of a dump, that has been ruled out.</summary>
     public bool Doubts(BinlogException failure) => _hasFlowed && failure.Kind is BinlogErrorKind.LogPurged;
+
+    private static bool HaveSameBaseName(BinlogPosition one, BinlogPosition other) =>
+        Path.GetFileNameWithoutExtension(one.File)
+            .Equals(Path.GetFileNameWithoutExtension(other.File), StringComparison.Ordinal);
+
+    /// <summary>Readers order positions by the numbers of their files, so they cannot cross this by themselves.
+    /// </summary>
+    private static BinlogException Renamed(BinlogPosition left, BinlogPosition first) =>
+        new(
+            BinlogErrorKind.ConnectionLost,
+            $"Its binlog has a new base name, and the numbers start again: {first.File} follows {left.File}.")
+        {
+            ContinuesAt = first,
+        };
 }

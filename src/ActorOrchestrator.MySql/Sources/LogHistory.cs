@@ -216,10 +216,19 @@ internal sealed partial class LogHistory(SourceMonitor source)
         }
     }
 
-    private async Task<bool> HasAsync(FileProof proof, BinlogPosition[] files, CancellationToken stop) =>
-        Array.FindIndex(files, file => file.FileNumber == proof.File) is >= 0 and int at
-        && files[at].Offset >= proof.Offset
-        && await CreatedAtAsync(Session, files[at].File, stop).ConfigureAwait(false) == proof.CreatedAt;
+    /// <summary>After a change of the base name, several files have the same number.</summary>
+    private async Task<bool> HasAsync(FileProof proof, BinlogPosition[] files, CancellationToken stop)
+    {
+        foreach (BinlogPosition file in files.Where(one => one.FileNumber == proof.File && one.Offset >= proof.Offset))
+        {
+            if (await CreatedAtAsync(Session, file.File, stop).ConfigureAwait(false) == proof.CreatedAt)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>The end of each binlog file, oldest first.</summary>
     public static async Task<BinlogPosition[]> FilesAsync(SqlSession session, CancellationToken stop) =>

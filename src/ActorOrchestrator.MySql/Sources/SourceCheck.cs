@@ -104,25 +104,31 @@ internal static class SourceCheck
         }
     }
 
+    /// <summary>The tables whose changes a filter keeps out of the log.</summary>
+    public static IEnumerable<QualifiedName> Filtered(SourceState source) =>
+        source.Tables.Keys.Where(table => IsUnlogged(source, table) || IsUnreplicated(source, table));
+
+    private static bool IsUnlogged(SourceState source, QualifiedName table) => source.Log is { } log
+        && !ReplicationFilter.Passes(
+            table.Schema, ReplicationFilter.Split(log.DoDb), ReplicationFilter.Split(log.IgnoreDb));
+
+    // Any channel may be the one that brings a table.
+    private static bool IsUnreplicated(SourceState source, QualifiedName table) =>
+        source.Replication.Filters is [_, ..] filters && !filters.Any(filter => filter.Passes(table));
+
     private static IEnumerable<SourceFinding> Filters(SourceState source, SourceNeeds needs)
     {
         QualifiedName[] read = [.. needs.Schemas.Select(name => new QualifiedName(name, "")), .. source.Tables.Keys];
-        if (source.Log is { } log)
+        if (source.Log is { } log
+            && Names(read.Where(table => IsUnlogged(source, table)).Select(table => table with { Table = "" }))
+                is { } unlogged)
         {
-            (string[] only, string[] ignored) =
-                (ReplicationFilter.Split(log.DoDb), ReplicationFilter.Split(log.IgnoreDb));
-            if (Names(read.Where(table => !ReplicationFilter.Passes(table.Schema, only, ignored))
-                .Select(table => table with { Table = "" })) is { } unlogged)
-            {
-                string option = only is [] ? $"binlog-ignore-db={log.IgnoreDb}" : $"binlog-do-db={log.DoDb}";
-                yield return new(SourceProblem.LogFilter, $"It does not log changes of {unlogged}, because of "
-                    + $"{option}. Restart it without that option, and copy those tables again.");
-            }
+            string option = log.DoDb is "" ? $"binlog-ignore-db={log.IgnoreDb}" : $"binlog-do-db={log.DoDb}";
+            yield return new(SourceProblem.LogFilter, $"It does not log changes of {unlogged}, because of "
+                + $"{option}. Restart it without that option, and copy those tables again.");
         }
 
-        // Any channel may be the one that brings a table.
-        if (source.Replication.Filters is [_, ..] filters
-            && Names(read.Where(table => !filters.Any(filter => filter.Passes(table)))) is { } skipped)
+        if (Names(read.Where(table => IsUnreplicated(source, table))) is { } skipped)
         {
             yield return new(SourceProblem.ReplicaFilter, $"It is a replica whose replicate-* filters leave out "
                 + $"{skipped}. Read from its primary, and copy those tables again.");

@@ -77,6 +77,15 @@ internal static class SourceTables
             && Is(tokens[at + 1], "SYSTEM") && Is(tokens[at + 2], "VERSIONING"));
     }
 
+    /// <summary>Whether a CREATE TABLE or an ALTER TABLE has a foreign key that changes rows.</summary>
+    public static bool AddsCascade(QueryEvent query) =>
+        query.Sql.Contains("REFERENCES", StringComparison.OrdinalIgnoreCase) && HasCascade(Tokens(query));
+
+    private static bool HasCascade(List<Token> tokens) =>
+        Enumerable.Range(0, Math.Max(tokens.Count - 2, 0)).Any(at => Is(tokens[at], "ON")
+            && (Is(tokens[at + 1], "DELETE") || Is(tokens[at + 1], "UPDATE"))
+            && (Is(tokens[at + 2], "CASCADE") || Is(tokens[at + 2], "SET")));
+
     private static async Task<bool> HasCascadeAsync(SqlSession session, QualifiedName table, CancellationToken stop)
     {
         try
@@ -84,10 +93,7 @@ internal static class SourceTables
             List<string[]> shown = await session.TextsAsync($"SHOW CREATE TABLE {table}", stop).ConfigureAwait(false);
 
             // Words are enough, so that a feed can also read a table whose definition the parser refuses.
-            List<Token> tokens = Tokens(shown[0][1], default);
-            return Enumerable.Range(0, Math.Max(tokens.Count - 2, 0)).Any(at => Is(tokens[at], "ON")
-                && (Is(tokens[at + 1], "DELETE") || Is(tokens[at + 1], "UPDATE"))
-                && (Is(tokens[at + 2], "CASCADE") || Is(tokens[at + 2], "SET")));
+            return HasCascade(Tokens(shown[0][1], default));
         }
         catch (BinlogException away) when (
             SqlSession.IsNoSuchTable(away) || SqlSession.IsLocked(away) || SqlSession.IsDenied(away))

@@ -1,6 +1,8 @@
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Sources.MySql;
 using ActorOrchestrator.ChangeCapture.Tests.Sources;
+using ActorOrchestrator.ChangeCapture.Tests.Support;
 using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Changes;
@@ -44,13 +46,13 @@ public sealed class ColumnGuardTests
     public void A_renamed_column_stops_the_feed_until_the_file_has_the_rule_that_the_error_names(
         string rule, string sql, string table, string column)
     {
-        WrittenLog log = new WrittenLog($"columns: [{rule}]").Run(sql);
+        WrittenLog log = LogOf($"columns: [{rule}]").Run(sql);
 
         FeedException stop = Assert.Throws<FeedException>(() => log.Insert(table, column));
         Assert.Throws<FeedException>(() => log.Insert(table, column));
 
         Assert.Equal("AO-CAP-8120", stop.Code);
-        log.Spec = WrittenLog.SpecOf(
+        log.Spec = SpecOf(
             $"columns: [{rule}, {stop.Reason[stop.Reason.IndexOf('{')..(stop.Reason.IndexOf('}') + 1)]}]");
         log.Insert(table, column);
         Assert.Equal([$"Insert {table} 1,****"], log.Sent);
@@ -70,7 +72,7 @@ public sealed class ColumnGuardTests
     [InlineData(Keep, "RENAME TABLE users TO people", "people", "name")]
     public void What_has_no_protected_values_is_sent(string rule, string sql, string table, string column)
     {
-        var log = new WrittenLog($"columns: [{rule}]");
+        WrittenLog log = LogOf($"columns: [{rule}]");
         log.Insert("users", "phone");
 
         log.Run(sql).Insert(table, column);
@@ -81,7 +83,7 @@ public sealed class ColumnGuardTests
     [Fact]
     public void A_copy_by_SELECT_is_known_by_the_rows_in_its_transaction()
     {
-        var log = new WrittenLog($"columns: [{Mask}]");
+        WrittenLog log = LogOf($"columns: [{Mask}]");
         log.Commit(WrittenLog.Query("CREATE TABLE a (id INT, name TEXT)"), WrittenLog.Row("a", "name"));
 
         Assert.Throws<FeedException>(() =>
@@ -95,13 +97,13 @@ public sealed class ColumnGuardTests
     [InlineData(true, "FLUSH TABLES")]
     public void A_column_that_vanishes_without_a_word_stops_the_feed_until_its_rule_is_edited(bool wasSeen, string sql)
     {
-        var log = new WrittenLog($"columns: [{Mask}]");
+        WrittenLog log = LogOf($"columns: [{Mask}]");
         log.Insert(wasSeen ? "users" : "other", "phone");
 
         FeedException stop = Assert.Throws<FeedException>(() => log.Run(sql).Insert("users", "p"));
 
         Assert.StartsWith("shop.users lacks the protected column phone", stop.Reason, StringComparison.Ordinal);
-        log.Spec = WrittenLog.SpecOf("columns: [{ table: shop.users, mask: [phone, p] }]");
+        log.Spec = SpecOf("columns: [{ table: shop.users, mask: [phone, p] }]");
         log.Insert("users", "p");
         Assert.Equal("Insert users 1,****", log.Sent[^1]);
     }
@@ -109,9 +111,9 @@ public sealed class ColumnGuardTests
     [Fact]
     public void Clear_releases_a_copy_and_the_mark_ends()
     {
-        WrittenLog log = new WrittenLog($"columns: [{Mask}]").Run("CREATE TABLE copy LIKE users");
+        WrittenLog log = LogOf($"columns: [{Mask}]").Run("CREATE TABLE copy LIKE users");
 
-        log.Spec = WrittenLog.SpecOf($"columns: [{Mask}, {{ table: 'shop.*', clear: [phone] }}]");
+        log.Spec = SpecOf($"columns: [{Mask}, {{ table: 'shop.*', clear: [phone] }}]");
         log.Insert("copy", "phone");
         Assert.Empty(log.Status.Checkpoint.Lineage!.Marks);
         log.Insert("users", "phone");
@@ -122,8 +124,8 @@ public sealed class ColumnGuardTests
     [Fact]
     public void A_rule_that_is_rewritten_too_early_holds_until_the_log_has_reached_the_edit()
     {
-        WrittenLog log = new WrittenLog($"columns: [{Mask}]").Run("FLUSH TABLES");
-        log.Spec = WrittenLog.SpecOf("columns: [{ table: shop.people, mask: [phone] }]");
+        WrittenLog log = LogOf($"columns: [{Mask}]").Run("FLUSH TABLES");
+        log.Spec = SpecOf("columns: [{ table: shop.people, mask: [phone] }]");
         log.Open();
         log.Status = log.Status with
         {
@@ -142,7 +144,7 @@ public sealed class ColumnGuardTests
     [Fact]
     public void A_chunk_that_has_seen_a_rename_before_the_log_is_not_sent()
     {
-        var log = new WrittenLog($"columns: [{Mask}]");
+        WrittenLog log = LogOf($"columns: [{Mask}]");
         var people =
             new ChangeTable("shop", "people", [new("id", ColumnKind.Integer), new("phone", ColumnKind.Text)], [0]);
         Chunk Read() => new(
@@ -161,11 +163,15 @@ public sealed class ColumnGuardTests
     public void Too_many_copies_without_a_rule_stop_the_feed()
     {
         string columns = string.Join(',', Enumerable.Range(0, 101).Select(number => $"c{number}"));
-        var guard = new ColumnGuard(WrittenLog.SpecOf($"columns: [{{ table: shop.t, drop: [{columns}] }}]"), null);
+        var guard = new ColumnGuard(SpecOf($"columns: [{{ table: shop.t, drop: [{columns}] }}]"), null);
         void Copy(int number) => guard.Follow(new TableStep.Copied(new("old", $"t{number}"), new("shop", "t")));
         Enumerable.Range(0, 9).ToList().ForEach(Copy);
 
         Assert.StartsWith(
             "More than 1000", Assert.Throws<FeedException>(() => Copy(9)).Reason, StringComparison.Ordinal);
     }
+
+    private static WrittenLog LogOf(string file) => new($"{file}\n{Rig.AcceptMovedRows}");
+
+    private static FeedSpec SpecOf(string file) => LogOf(file).Spec;
 }

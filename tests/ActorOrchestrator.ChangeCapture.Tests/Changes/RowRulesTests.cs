@@ -127,7 +127,8 @@ public sealed class RowRulesTests
         const string Rename = "RENAME TABLE t TO u";
 
         Assert.Throws<FeedException>(() => new WrittenLog("rules: [{ table: shop.t, where: id > 0 }]").Run(Rename));
-        Assert.NotEmpty(new WrittenLog("rules: [{ table: shop.?, where: id > 0 }]").Run(Rename).Snapshots);
+        Assert.NotEmpty(
+            new WrittenLog("truncate: true\nrules: [{ table: shop.?, where: id > 0 }]").Run(Rename).Snapshots);
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Kafka;
 using ActorOrchestrator.ChangeCapture.Tests.Messages;
@@ -141,13 +142,27 @@ public sealed class AvroTests : IAsyncLifetime
         StringComparison.Ordinal);
 
     [Fact]
-    public void An_unsigned_number_that_wraps_is_noted_once()
+    public void An_unsigned_number_that_would_wrap_stops_the_feed()
     {
         ChangeTable table = Written.Table("a BIGINT UNSIGNED, b BIGINT UNSIGNED");
         Change change = Written.Insert(table, $"{long.MaxValue}", $"{ulong.MaxValue}");
-        var overflow = ChangeCapture.Connect.UnsignedOverflow.For(Written.Connector(Settings(_registry.Url)).Debezium);
+        var exact = new InexactValues(Written.Connector(Settings(_registry.Url)));
 
-        Assert.Matches("^shop.t.b has", Assert.Single(overflow!.NotesOf([change, change])).Reason);
+        FeedException stop = Assert.Throws<FeedException>(() => exact.Check(change));
+        Assert.Matches("^shop.t.b has .* shop.t: .inexact-values. }$", stop.Reason);
+    }
+
+    [Theory]
+    [InlineData("BOOLEAN", "1", "2", "")]
+    [InlineData("TIME", "23:59:59", "24:00:00", "time.precision.mode: connect")]
+    public void A_value_that_its_schema_cannot_hold_stops_the_feed(string type, string fits, string other, string more)
+    {
+        ChangeTable table = Written.Table($"a {type}");
+        var exact = new InexactValues(Written.Connector(Settings(_registry.Url) + more));
+
+        exact.Check(Written.Insert(table, fits));
+
+        Assert.Equal("AO-CAP-8119", Assert.Throws<FeedException>(() => exact.Check(Written.Insert(table, other))).Code);
     }
 
     private IChangeSink Open(string settings) => KafkaSink.Factory()(new SinkContext(

@@ -59,7 +59,7 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
     }
 
     [Fact]
-    public async Task A_row_that_cannot_be_mapped_waits_for_corrected_code_and_an_unhandled_truncate_is_noted()
+    public async Task A_row_that_cannot_be_mapped_waits_for_corrected_code_and_an_unhandled_truncate_too()
     {
         await using (App first = await StartAsync(OnlyA))
         {
@@ -69,7 +69,7 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
         }
 
         await using App next = await StartAsync(feed => feed.Handle<Wide, Plain<Wide>>("a").Stream<Row>("typo"));
-        await next.UntilAsync(feed => feed.Notes.Any(note => note.Contains("OnTruncate", StringComparison.Ordinal)));
+        await next.ReasonAsync("OnTruncateAsync");
 
         Assert.Equal(["Wide { Id = 5000000000 }"], next.Calls.Events);
         Assert.Matches("no table of the feed matches s.typo", next.Log);

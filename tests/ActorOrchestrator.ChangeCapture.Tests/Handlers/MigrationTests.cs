@@ -46,14 +46,14 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     [InlineData("CREATE TABLE b (id INT KEY, level INT); DROP TABLE a; RENAME TABLE b TO a")]
     public async Task A_nullable_member_that_loses_its_column_waits_for_a_version_without_it(string migration)
     {
-        await using (App old = await StartedAsync<Noted>())
+        await using (App old = await StartedAsync<Noted>(Rig.AcceptMovedRows))
         {
             await SqlAsync($"{migration}; INSERT a VALUES (2, 7)");
             await old.ReasonAsync("no longer has the column Note of Noted.Note");
             Assert.Equal(["Snapshot 1 fragile"], old.Calls.Events);
         }
 
-        await using App next = await StartAsync<Leveled>();
+        await using App next = await StartAsync<Leveled>(Rig.AcceptMovedRows);
         await next.CalledAsync("Insert 2 7");
     }
 
@@ -130,7 +130,6 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
             await StartAsync(feed => feed.RemoveTable("a").Handle<Commented, Handler<Commented>>("b"));
 
         Assert.Equal(["Delete 1 fragile", "Insert 2 b", "Delete 2 b"], await CallsUntilAsync(next, "Delete 2 b"));
-        await next.UntilAsync(feed => !HasNote(feed, "AO-CAP-8121"));
     }
 
     [Theory]
@@ -196,19 +195,44 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
-    public async Task A_table_that_is_rotated_under_its_name_does_not_hold_up_the_feed()
+    public async Task A_table_that_is_rotated_under_its_name_holds_up_the_feed_until_a_version_accepts_that()
     {
-        await using App app = await StartedAsync<Noted>();
+        await using (App old = await StartedAsync<Noted>())
+        {
+            await SqlAsync("CREATE TABLE n LIKE a; RENAME TABLE a TO old, n TO a; INSERT a VALUES (2, 'b', 0)");
+            await old.ReasonAsync(""".Accept("s.a", "truncates")""");
+        }
 
-        await SqlAsync("CREATE TABLE n LIKE a; RENAME TABLE a TO old, n TO a; INSERT a VALUES (2, 'b', 0)");
+        await using App next = await StartAsync(
+            feed => feed.Handle<Noted, Handler<Noted>>("a").Accept("a", "truncates"));
+        await next.CalledAsync("Insert 2 b");
+    }
 
-        await app.CalledAsync("Insert 2 b");
+    [Fact]
+    public async Task A_generated_column_is_sent_again_when_its_expression_changes()
+    {
+        await SqlAsync("ALTER TABLE a ADD comment VARCHAR(9) AS (CONCAT('old', id)) STORED");
+        await using App app = await StartedAsync<Commented>();
+
+        await SqlAsync("ALTER TABLE a MODIFY comment VARCHAR(9) AS (CONCAT('new', id)) STORED");
+
+        Assert.Equal(["Snapshot 1 old1", "Snapshot 1 new1"], await CallsUntilAsync(app, "Snapshot 1 new1"));
+    }
+
+    [Fact]
+    public async Task Without_snapshots_a_name_that_moves_to_another_column_stops_the_feed()
+    {
+        await using App app = await StartAsync<Noted>("snapshot: none");
+        await app.UntilAsync(feed => feed.State is FeedState.Normal);
+
+        await SqlAsync("ALTER TABLE a RENAME COLUMN note TO level, RENAME COLUMN level TO note");
+
+        await app.UntilAsync(feed => feed is { State: FeedState.Failed, Code: "AO-CAP-8119" });
     }
 
     [Theory]
-    [InlineData("ALTER TABLE a MODIFY level TINYINT", "s.a.level was redefined")]
     [InlineData("ALTER TABLE a DROP level, ADD level INT DEFAULT 6", "the former actors keep their rows")]
-    [InlineData("TRUNCATE a", "entities \"levels\" has no OnTruncateAsync")]
+    [InlineData("TRUNCATE a", "entities \"levels\" would keep them")]
     public async Task The_status_names_what_a_statement_may_have_left_in_actors(string statement, string note)
     {
         await using App app = await App.StartAsync(
@@ -219,7 +243,8 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
 
         await SqlAsync(statement);
 
-        await app.UntilAsync(feed => HasNote(feed, note));
+        await app.UntilAsync(
+            feed => HasNote(feed, note) || feed.Reason?.Contains(note, StringComparison.Ordinal) is true);
     }
 
     [Fact]
@@ -258,10 +283,10 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     private Task<App> StartAsync<T>(string? settings = null)
         where T : class => StartAsync(feed => feed.Handle<T, Handler<T>>("a"), settings);
 
-    private async Task<App> StartedAsync<T>()
+    private async Task<App> StartedAsync<T>(string? settings = null)
         where T : class
     {
-        App app = await StartAsync<T>();
+        App app = await StartAsync<T>(settings);
         await app.UntilAsync(feed => feed is { Changes: > 0, Snapshot: null });
         return app;
     }

@@ -49,7 +49,8 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
             """);
         await using TestRegistry registry = await TestRegistry.StartAsync();
         settings = settings.Replace("URL", registry.Url, StringComparison.Ordinal);
-        await using Rig rig = await Rig.StartAsync(FileOf(db, settings), capture => capture.AddKafka());
+        await using Rig rig = await Rig.StartAsync(
+            FileOf(db, settings) + "accept: { c.*: [inexact-values] }", capture => capture.AddKafka());
         await rig.UntilAsync(feed => feed.Changes is 8);
         int schemas = registry.Versions.Length;
 

@@ -161,7 +161,8 @@ public sealed class DebeziumContract(FeedServer fixture) : IClassFixture<FeedSer
         await Server.ExecuteAsync("CREATE DATABASE c; CREATE TABLE c.t (id INT PRIMARY KEY); INSERT c.t VALUES (1)");
         await using Receiver hook = await Receiver.StartAsync();
         await using Rig rig = await Rig.StartAsync(
-            $"{Rig.Source(Server)}tables: [c.*]\nformat: canal-json\nsink: {{ type: http, url: '{hook.Url}' }}");
+            $"{Rig.Source(Server)}tables: [c.*]\nformat: canal-json\nsink: {{ type: http, url: '{hook.Url}' }}\n"
+            + Rig.AcceptMovedRows);
         static bool IsMark(JsonElement one) => one.At("type") is "TIDB_WATERMARK";
         static long TsOf(JsonElement one) => one.GetProperty("_tidb").EnumerateObject().Single().Value.GetInt64();
         Task CoveredAsync(int count) =>
@@ -211,7 +212,7 @@ public sealed class DebeziumContract(FeedServer fixture) : IClassFixture<FeedSer
     private async Task<Rig> StartAsync(Receiver hook, string settings, string more = "")
     {
         Rig rig = await Rig.StartAsync(
-            $"{Rig.Source(Server)}debezium: {{ topic.prefix: p, {settings} }}\n{more}\n"
+            $"{Rig.Source(Server)}debezium: {{ topic.prefix: p, {settings} }}\n{more}\n{Rig.AcceptMovedRows}\n"
             + $"sink: {{ type: http, url: '{hook.Url}' }}");
         await rig.LiveAsync();
         return rig;

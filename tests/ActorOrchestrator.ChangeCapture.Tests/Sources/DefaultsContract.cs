@@ -20,7 +20,8 @@ public sealed class DefaultsContract(PlainServer fixture) : IClassFixture<PlainS
     {
         await Server.ExecuteAsync(
             "CREATE DATABASE d CHARSET cp1251; CREATE TABLE d.t (id INT PRIMARY KEY, a TINYINT UNSIGNED)");
-        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [d.*]\nsnapshot: none");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(Server)}tables: [d.*]\nsnapshot: none\n{Rig.AcceptMovedRows}");
         await rig.LiveAsync();
         await rig.PauseAsync();
         await Server.ExecuteAsync("""

@@ -5,12 +5,12 @@ using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
-/// <summary>Goal: a feed loses nothing in a deployment, and what it cannot decode affects one table only. Method: a
+/// <summary>Goal: a feed loses nothing in a deployment, and stops before what it cannot decode. Method: a
 /// server without column names in its binlog.</summary>
 [Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<PlainServer>
 {
-    private const string Gap = "AO-CAP-8105";
+    private const string Gap = "AO-CAP-8119";
 
     private LocalServer Server => fixture.Server;
 
@@ -66,7 +66,7 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
     }
 
     [Fact]
-    public async Task Undecodable_rows_leave_a_warning_until_their_table_is_sent_again_and_no_gap_in_others()
+    public async Task Undecodable_rows_stop_the_feed_and_if_they_are_accepted_leave_no_gap_in_other_tables()
     {
         string feed = $"{Rig.Source(Server)}tables: [g.*]\nsnapshot: none\nstart: '{await CreateAsync("g")}'";
         await Server.ExecuteAsync("""
@@ -78,26 +78,22 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
         Assert.StartsWith("Changes of g.u cannot", predicted.Reason, StringComparison.Ordinal);
 
         await rig.ApplyAsync(feed);
-        Assert.Equal(["Insert t 1,2", "Delete t 1,2", "Insert u 6,5"], await rig.StoryAsync(3));
+        Assert.Equal(Gap, (await rig.UntilAsync(view => view.State is FeedState.Failed)).Code);
+        Assert.Empty(rig.Consumer.Changes);
 
-        // The warning outlives a restart, and a snapshot of another table.
-        await rig.Feeds.SnapshotAsync(Rig.Feed, ["g.t"]);
-        FeedView warned = await rig.UntilAsync(view => view is { State: FeedState.Warning, Code: Gap, Snapshot: null });
-        Assert.Contains("`ao feed snapshot shop g.u`", warned.Reason, StringComparison.Ordinal);
-        await rig.Feeds.SnapshotAsync(Rig.Feed, ["g.u"]);
-        await rig.LiveAsync();
-        Assert.Equal(["Snapshot u 4,3", "Snapshot u 6,5"], rig.Consumer.Story[3..]);
+        await rig.ApplyAsync($"{feed}\naccept: {{ g.u: [unlogged-changes] }}");
+        Assert.Equal(["Insert t 1,2", "Delete t 1,2", "Insert u 6,5"], await rig.StoryAsync(3));
     }
 
     [Fact]
-    public async Task A_pending_snapshot_replaces_undecodable_rows_with_a_note()
+    public async Task A_pending_snapshot_replaces_undecodable_inserts()
     {
         string start = await CreateAsync("p");
         await Server.ExecuteAsync("INSERT p.t VALUES (1, 2); ALTER TABLE p.t DROP b");
 
         await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [p.t]\nstart: '{start}'");
 
-        Assert.StartsWith(Gap, Assert.Single((await rig.LiveAsync()).Notes), StringComparison.Ordinal);
+        await rig.LiveAsync();
         Assert.Equal(["Snapshot t 1"], rig.Consumer.Story);
     }
 
@@ -125,7 +121,8 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
     public async Task A_forgotten_table_is_read_again_before_the_next_deployment()
     {
         await CreateAsync("f");
-        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [f.n]\nsnapshot: none");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(Server)}tables: [f.n]\nsnapshot: none\n{Rig.AcceptMovedRows}");
         await rig.LiveAsync();
         await Server.ExecuteAsync(
             "USE f; SET sql_log_bin = 0; CREATE TABLE h (a INT); SET sql_log_bin = 1; RENAME TABLE h TO n");
@@ -139,7 +136,7 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
     }
 
     [Fact]
-    public async Task A_member_with_an_emoji_is_asked_of_the_server_or_reported()
+    public async Task A_member_with_an_emoji_is_asked_of_the_server_or_stops_the_feed()
     {
         await Server.ExecuteAsync("""
             CREATE DATABASE e CHARSET utf8mb4; USE e;
@@ -157,9 +154,9 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
 
         await Server.ExecuteAsync("USE e; INSERT t VALUES (4, 0); DELETE FROM t WHERE m = 4");
         await rig.Feeds.ResumeAsync(Rig.Feed);
-        FeedView feed = await rig.UntilAsync(feed => feed.Changes is 4);
-        Assert.Equal(TestServers.IsMariaDb ? "Insert t rare 🎉," : "Insert t rare ?,", rig.Consumer.Story[2]);
-        Assert.Equal(!TestServers.IsMariaDb, feed.Notes.Any(note => note.Contains("e.t.m")));
+        FeedView feed = await rig.UntilAsync(feed => feed.Changes is 4 || feed.State is FeedState.Failed);
+        Assert.Equal(TestServers.IsMariaDb ? ["Insert t rare 🎉,", "Delete t rare 🎉,"] : [], rig.Consumer.Story[2..]);
+        Assert.Equal(TestServers.IsMariaDb ? null : Gap, feed.Code);
     }
 
     private static async Task<bool> IsStoredAsync(Rig rig, MySql.Schemas.QualifiedName table)

@@ -47,7 +47,7 @@ public sealed class LogContract(FeedServer fixture) : IClassFixture<FeedServer>
     [Fact]
     public async Task Each_row_has_the_names_of_its_time_and_shadow_tables_are_left_out()
     {
-        await using Rig rig = await StartAsync("d", "ddl: true");
+        await using Rig rig = await StartAsync("d", $"ddl: true\n{Rig.AcceptMovedRows}");
         await rig.PauseAsync();
         await Server.ExecuteAsync("""
             USE d; INSERT t VALUES (1, 10); ALTER TABLE t RENAME COLUMN v TO w; UPDATE t SET id = 2;

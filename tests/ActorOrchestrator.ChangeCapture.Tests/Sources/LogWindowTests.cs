@@ -1,5 +1,8 @@
 using ActorOrchestrator.ChangeCapture.Commands;
+using ActorOrchestrator.ChangeCapture.Definitions;
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Sources.MySql;
+using ActorOrchestrator.MySql.Schemas.Ddl;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
@@ -8,11 +11,13 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 [Trait(Tier.Name, Tier.Unit)]
 public sealed class LogWindowTests
 {
+    private const string AcceptAll = "accept: { shop.*: [truncates, unlogged-changes] }";
+
     [Theory]
     [InlineData("TRUNCATE t", "", "shop.t by TRUNCATE", "t")]
     [InlineData("DROP TABLE IF EXISTS `a`,etl.b,`c` /* generated */", "", "shop.a, shop.c by DROP TABLE", "a c")]
     [InlineData("CREATE OR REPLACE TABLE t (id INT)", "", "shop.t by DROP TABLE", "t")]
-    [InlineData("DROP SCHEMA shop", "", "shop by DROP DATABASE", "")]
+    [InlineData("DROP SCHEMA shop", "", "shop.* by DROP DATABASE", "")]
     [InlineData("RENAME TABLE t TO etl.t", "", "shop.t by RENAME", "t")]
     [InlineData("RENAME TABLE etl.t TO `a.b`", "shop.`a.b`", "", "")]
     [InlineData("ALTER TABLE etl.t RENAME TO t", "shop.t", "", "")]
@@ -28,37 +33,98 @@ public sealed class LogWindowTests
     [InlineData("ALTER TABLE t DISCARD TABLESPACE", "", "shop.t by DISCARD TABLESPACE", "t")]
     [InlineData("ALTER TABLE t IMPORT PARTITION p TABLESPACE", "shop.t", "", "")]
     [InlineData("ALTER TABLE t COMMENT 'x' ENGINE=blackhole", "", "shop.t by ENGINE=BLACKHOLE", "t")]
-    [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (a)", "", "shop.t by ALTER IGNORE TABLE", "")]
-    public void Rows_that_move_get_a_snapshot_and_a_note_or_the_message_that_the_file_asks_for(
+    [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (a)", "shop.t", "shop.t by ALTER IGNORE TABLE", "")]
+    public void Rows_that_move_are_repaired_as_far_as_the_file_allows_or_stop_the_feed(
         string sql, string snapshots, string left, string truncates)
     {
-        WrittenLog plain = new WrittenLog().Run(sql);
-        WrittenLog asking = new WrittenLog("truncate: true\nsnapshot: none").Run(sql);
+        string plain = StopOf(new WrittenLog(), sql);
+        WrittenLog accepting = new WrittenLog("accept: { shop.*: [truncates] }").Run(sql);
+        WrittenLog asking = new WrittenLog($"truncate: true\nsnapshot: none\n{AcceptAll}").Run(sql);
 
-        Assert.Equal(snapshots, plain.Snapshots);
-        Assert.Empty(plain.Sent);
-        Assert.Equal(
-            left, string.Concat(plain.Status.Notes.Select(note => note.Split("from ")[1].Split(", without")[0])));
+        Assert.Equal(left, plain is "" ? "" : plain.Split("removed from ")[1].Split(". ")[0]);
+        Assert.Equal((snapshots, 0), (accepting.Snapshots, accepting.Sent.Count));
         Assert.Equal(truncates, string.Join(' ', asking.Sent.Select(one => one["Truncate ".Length..])));
         Assert.Equal(
-            (left is not "" && truncates is "", snapshots is not "", ""),
-            (Has(asking, "AO-CAP-8121"), Has(asking, "AO-CAP-8122"), asking.Snapshots));
+            (left is not "" && truncates is "") || snapshots is not "",
+            StopOf(new WrittenLog("truncate: true\nsnapshot: none"), sql) is not "");
     }
 
     [Theory]
-    [InlineData("RENAME TABLE t TO _t_del, _t_gho TO t; DROP TABLE _t_del, _t_ghc", true)]
-    [InlineData("RENAME TABLE `shop`.`t` TO `shop`.`_t_old`, `shop`.`_t_new` TO `shop`.`t`", true)]
-    [InlineData("ALTER IGNORE TABLE t ADD CHECK (v > 1)", true)]
-    [InlineData("ALTER TABLE t REORGANIZE PARTITION a, b INTO (PARTITION a VALUES IN (3))", true)]
+    [InlineData("RENAME TABLE t TO _t_del, _t_gho TO t; DROP TABLE _t_del, _t_ghc")]
+    [InlineData("RENAME TABLE `shop`.`t` TO `shop`.`_t_old`, `shop`.`_t_new` TO `shop`.`t`")]
+    [InlineData("ALTER IGNORE TABLE t ADD CHECK (v > 1)")]
+    [InlineData("ALTER TABLE t REORGANIZE PARTITION a, b INTO (PARTITION a VALUES IN (3))")]
+    [InlineData("ALTER TABLE t DROP PARTITION p")]
+    public void A_table_that_may_have_lost_some_rows_is_truncated_and_sent_again_unless_that_is_accepted(string sql)
+    {
+        WrittenLog repaired = new WrittenLog("truncate: true").Run(sql);
+        WrittenLog accepted = new WrittenLog($"truncate: true\n{AcceptAll}").Run(sql);
+
+        Assert.Equal(("Truncate t", "shop.t"), (Assert.Single(repaired.Sent), repaired.Snapshots));
+        Assert.Equal((0, ""), (accepted.Sent.Count, accepted.Snapshots));
+        Assert.EndsWith("accept: { shop.t: [truncates] }", StopOf(new WrittenLog(), sql), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("ALTER TABLE t ADD a INT, CHANGE v w CHAR(1)", false)]
     [InlineData("ALTER TABLE t CONVERT TO CHARACTER SET ascii", false)]
-    public void Rows_that_may_have_changed_get_a_note_and_no_snapshot(string sql, bool isStrict)
+    [InlineData("ALTER TABLE t MODIFY v DECIMAL(9, 1)", true)]
+    [InlineData("ALTER TABLE t MODIFY v CHAR(9) AS (CONCAT('new', id)) STORED", true)]
+    [InlineData("ALTER TABLE t DROP v, ADD v CHAR(9) AS (CONCAT('new', id))", true)]
+    public void Values_that_a_statement_may_change_are_sent_again_or_stop_the_feed(string sql, bool isStrict)
     {
-        WrittenLog log = new WrittenLog("truncate: true") { IsStrict = isStrict }.Run(sql);
+        WrittenLog log = new WrittenLog { IsStrict = isStrict }.Run(sql);
 
-        Assert.Equal((0, ""), (log.Sent.Count, log.Snapshots));
-        Assert.StartsWith("AO-CAP-8127  Rows of shop.t may", Assert.Single(log.Status.Notes), StringComparison.Ordinal);
+        Assert.Equal((0, "shop.t"), (log.Sent.Count, log.Snapshots));
+        Assert.EndsWith(
+            "accept: { shop.t: [unlogged-changes] }",
+            StopOf(new WrittenLog("snapshot: none") { IsStrict = isStrict }, sql),
+            StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("ALTER TABLE t MODIFY i BIGINT, MODIFY d DECIMAL(12, 3), MODIFY at DATETIME(6)", "")]
+    [InlineData("ALTER TABLE t MODIFY g INT AS (i + 1) COMMENT 'x'; DROP TABLE IF EXISTS missing", "")]
+    [InlineData("ALTER TABLE t MODIFY d DECIMAL(12, 1)", "shop.t")]
+    [InlineData("ALTER TABLE t MODIFY d INT", "shop.t")]
+    [InlineData("ALTER TABLE t MODIFY at DATETIME", "shop.t")]
+    [InlineData("ALTER TABLE t MODIFY g INT AS (i + 2)", "shop.t")]
+    public void A_feed_that_knows_the_former_definition_sends_a_table_again_only_if_values_change(
+        string sql, string snapshots)
+    {
+        var log = new WrittenLog();
+        LogWindow window = log.Open();
+        window.Tables.Definitions = TableDefinitions.Empty.With(
+            new("shop", "t"),
+            TableDefinitions.Parse("CREATE TABLE t (i INT, d DECIMAL(9, 2), at DATETIME(3), g INT AS (i + 1))"));
+
+        foreach (string statement in sql.Split("; "))
+        {
+            log.Commit(window, WrittenLog.Query(statement) with { SqlMode = (ulong)TextModes.StrictTransTables });
+        }
+
+        Assert.Equal(snapshots, log.Snapshots);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("accept: { shop.t: [unlogged-changes] }", false)]
+    public void A_gap_that_release_0_5_has_stored_stays_until_it_is_accepted(string file, bool stays)
+    {
+        ReadOnlySpan<byte> stored = """
+            {"v":1,"checkpoint":{"position":"mariadb=0-1-5","gaps":{"since":"0-1-2","tables":["shop.t"]}},
+             "tables":["shop.*"],"notesDropped":2}
+            """u8;
+        var log = new WrittenLog(file) { Status = StoredJson.Read<StatusRecord>(stored).Value! };
+
+        Cursor start = log.Open().Cursor;
+
+        Assert.Equal(("mariadb=0-1-5", stays), (start.Position, start.Gaps is not null));
+    }
+
+    [Fact]
+    public void A_consumer_that_gets_no_deletes_does_not_miss_those_of_a_truncate() =>
+        Assert.Equal("", StopOf(new WrittenLog("rules: [{ table: shop.t, operations: [insert] }]"), "TRUNCATE t"));
 
     [Theory]
     [InlineData("ALTER TABLE t MODIFY v CHAR(1), ENGINE = InnoDB; ALTER IGNORE TABLE etl.t MODIFY v CHAR(1)")]
@@ -79,11 +145,15 @@ public sealed class LogWindowTests
         ["Truncate t"], new WrittenLog("truncate: true") { LowersNames = true }.Run("TRUNCATE T").Sent);
 
     [Fact]
-    public void Statements_on_other_tables_leave_one_note_with_the_last_of_them()
+    public void A_statement_on_another_table_stops_the_feed_unless_that_table_is_accepted()
     {
-        WrittenLog log = new WrittenLog().Run("INSERT INTO etl.a VALUES (1); UPDATE etl.v SET a = 1");
+        var log = new WrittenLog("accept: { etl.a: [unlogged-changes] }");
 
-        Assert.Matches("^AO-CAP-8123 .* Last at 1970-01-01 00:00:01Z, on etl.v.$", Assert.Single(log.Status.Notes));
+        Assert.EndsWith(
+            "accept: { etl.a: [unlogged-changes], etl.v: [unlogged-changes] }",
+            StopOf(log, "INSERT INTO etl.a VALUES (1); UPDATE etl.v SET a = 1"),
+            StringComparison.Ordinal);
+        Assert.Equal("mariadb=0-1-1", log.Status.Checkpoint.Position);
     }
 
     [Theory]
@@ -93,7 +163,7 @@ public sealed class LogWindowTests
     [InlineData("ALTER TABLE etl.x ADD a INT", true)]
     public void A_chunk_is_read_again_after_a_statement_that_concerns_the_feed(string sql, bool stays)
     {
-        var log = new WrittenLog();
+        var log = new WrittenLog(AcceptAll);
         LogWindow window = log.Open();
         window.Chunks.Add(new Chunk(new("shop", "t"), [], null, at => at));
 
@@ -159,6 +229,14 @@ public sealed class LogWindowTests
 
         Assert.Equal("AO-CAP-8302", Assert.Throws<FeedException>(Skip).Code);
     }
+
+    /// <returns>The reason for which the feed stops at a gap; empty if it does not.</returns>
+    private static string StopOf(WrittenLog log, string sql) => Record.Exception(() => log.Run(sql)) switch
+    {
+        null => "",
+        FeedException { Code: "AO-CAP-8119" } gap => gap.Reason,
+        var other => throw new InvalidOperationException("The feed has failed for another reason.", other),
+    };
 
     private static bool Has(WrittenLog log, string code) =>
         log.Status.Notes.Any(note => note.StartsWith(code, StringComparison.Ordinal));

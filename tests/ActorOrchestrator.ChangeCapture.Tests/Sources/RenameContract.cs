@@ -13,7 +13,7 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
     public async Task No_value_leaves_in_clear_after_a_rename_in_a_pause_or_a_copy_and_none_is_lost()
     {
         await Server.ExecuteAsync("CREATE DATABASE m; CREATE TABLE m.a (id INT PRIMARY KEY, phone TEXT)");
-        string File(params string[] tables) => $"{Rig.Source(Server)}tables: [m.*]\ncolumns: "
+        string File(params string[] tables) => $"{Rig.Source(Server)}tables: [m.*]\n{Rig.AcceptMovedRows}\ncolumns: "
             + $"[{string.Join(',', tables.Select(table => $"{{ table: m.{table}, mask: [phone] }}"))}]";
         await using Rig rig = await Rig.StartAsync(File("a"));
         await rig.LiveAsync();
@@ -108,11 +108,9 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
         await ResumeAsync(rig);
 
         Assert.Equal(
-            ["Insert t 1", "Insert t 2", "Truncate t ", "Insert t 3", "Snapshot t 4", "Snapshot u 3"],
-            await rig.StoryAsync(6));
-        Assert.Equal([1], batches);
-        await RealTime.UntilAsync(async () => (await rig.LiveAsync()).Notes is not []);
-        Assert.Contains("p.t by EXCHANGE", Assert.Single((await rig.LiveAsync()).Notes), StringComparison.Ordinal);
+            ["Insert t 1", "Insert t 2", "Truncate t ", "Insert t 3", "Truncate t ", "Snapshot t 4", "Snapshot u 3"],
+            await rig.StoryAsync(7));
+        Assert.Equal([1, 1], batches);
     }
 
     [Fact]

@@ -49,12 +49,14 @@ public sealed class ServerContract
             CREATE TABLE b (id INT PRIMARY KEY, t INT, FOREIGN KEY (t) REFERENCES t (id) ON UPDATE SET NULL)
             """);
         await using Rig rig = await Rig.StartAsync($"{Rig.Source(server)}tables: [d.*]");
+        FeedView refused = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
+        Assert.EndsWith("accept: { d.b: [cascades] }", refused.Reason, StringComparison.Ordinal);
 
-        FeedView feed = await rig.LiveAsync();
+        await rig.ApplyAsync($"{Rig.Source(server)}tables: [d.*]\naccept: {{ d.b: [cascades] }}");
+        await rig.LiveAsync();
         await server.ExecuteAsync("INSERT d.t VALUES (2)");
 
         Assert.Equal(["Snapshot t 1", "Insert t 2"], await rig.StoryAsync(2));
-        Assert.Contains(feed.Notes, note => note.Contains("change rows of `d`.`b`,", StringComparison.Ordinal));
     }
 }
 

@@ -10,6 +10,8 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 /// row of all types is inserted before a feed starts, and again afterwards.</summary>
 public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
+    private const string AcceptZeroDates = "accept: { '*.t': [inexact-values] }";
+
     private static readonly (string Type, string Sql, string Json)[] Columns =
     [
         ("TINYINT", "-128", "-128"), ("BOOLEAN", "TRUE", "1"), ("SMALLINT UNSIGNED", "65535", "65535"),
@@ -50,7 +52,7 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
             $"SET GLOBAL binlog_row_metadata = {metadata}; DROP DATABASE IF EXISTS v; CREATE DATABASE v;"
             + $"CREATE TABLE v.t (id INT PRIMARY KEY, {All(at => $"c{at} {Columns[at].Type}")});"
             + insert);
-        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [v.t]");
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [v.t]\n{AcceptZeroDates}");
         await rig.StoryAsync(1);
 
         await fixture.Server.ExecuteAsync($"DELETE FROM v.t; {insert}");
@@ -112,7 +114,7 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
             + $"CREATE TABLE odd.t (k {type}, n INT, PRIMARY KEY (k, n)); INSERT odd.t VALUES "
             + string.Join(',', Enumerable.Range(0, 300).Select(n => $"({values.Split(',')[n % 3]}, {n})")));
 
-        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [odd.t]");
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [odd.t]\n{AcceptZeroDates}");
 
         await rig.LiveAsync();
         Assert.Equal(Enumerable.Range(0, 300), rig.Consumer.Changes.Select(one => one.After!.Get<int>("n")).Order());

@@ -65,7 +65,8 @@ internal static class DdlSequences
             await ExecuteAsync(at, all[at].Before);
         }
 
-        await using Rig rig = await Rig.StartAsync($"{Rig.Source(server)}tables: ['{prefix}*.t']\nsnapshot: none");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(server)}tables: ['{prefix}*.t']\nsnapshot: none\n{Rig.AcceptMovedRows}");
         await rig.LiveAsync();
         await (isDown ? rig.PauseAsync() : Task.CompletedTask);
         string start = await Rig.PositionAsync(server);
@@ -118,9 +119,7 @@ internal static class DdlSequences
 
     private static async Task AssertSentAsync(Rig rig, List<string> expected)
     {
-        FeedView feed = await rig.UntilAsync(
-            feed => rig.Consumer.Changes.Length >= expected.Count || feed.Code is "AO-CAP-8105");
-        Assert.True(feed.Code is not "AO-CAP-8105", feed.Reason);
+        await rig.StoryAsync(expected.Count);
         Assert.Equal(
             expected,
             from change in rig.Consumer.Changes

@@ -12,6 +12,9 @@ internal sealed class Rig : IAsyncDisposable
 {
     public const string Feed = "shop";
 
+    /// <summary>For tests of something else, whose statements move rows on the way.</summary>
+    public const string AcceptMovedRows = "accept: { '*.*': [truncates, unlogged-changes] }";
+
     private readonly IHost _host;
     private EtcdClient? _etcd;
 

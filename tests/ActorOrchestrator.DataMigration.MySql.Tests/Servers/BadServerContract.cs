@@ -25,7 +25,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     [InlineData("--binlog-format=MIXED", "DO 0", "binlog_format is MIXED", "E4804 AO-SRC-4603 Failed AO-CAP-8101")]
     [InlineData("--binlog-do-db=other", "DO 0", "binlog-do-db=other", "E4808 warning Failed AO-CAP-8101")]
     [InlineData(FeedServer.Full, Rds, "binlog retention hours", "W4803 warning Normal AO-CAP-8110")]
-    [InlineData(FeedServer.Full, Orphaned, "CASCADE", "E4812 AO-SRC-4617 Normal AO-CAP-8110")]
+    [InlineData(FeedServer.Full, Orphaned, "CASCADE", "E4812 AO-SRC-4617 Failed AO-CAP-8119")]
     public async Task A_bad_server_is_found_by_both(string flag, string sql, string words, string expected)
     {
         await using LocalServer server = await TestServers.StartAsync(FeedServer.Full, flag);
@@ -63,16 +63,16 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
 
         Assert.Equal("warning", await readers.TaskSaysAsync("binlog-ignore-db"));
         await readers.Subtask.PauseAsync();
-        await readers.Feed.UntilAsync(feed => feed is { State: FeedState.Warning, Code: "AO-CAP-8112" });
+        Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("binlog-ignore-db"));
         await server.RestartAsync();
-        string note = Assert.Single((await readers.Feed.LiveAsync()).Notes);
-        Assert.Contains("binlog-ignore-db", note, StringComparison.Ordinal);
+        await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
+        Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("cannot read all changes"));
         await readers.Subtask.CatchUpAsync();
         Assert.StartsWith("Since the copy", Assert.Single(readers.Subtask.Status.Warnings), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_cascade_is_a_warning_for_as_long_as_it_exists_also_after_a_restart()
+    public async Task A_cascade_stops_a_feed_and_is_a_warning_of_a_task_that_allows_it_while_it_exists()
     {
         await using LocalServer server = await TestServers.StartAsync(FeedServer.Full);
         await using Readers readers = await Readers.LiveAsync(target.Server, server);
@@ -80,17 +80,15 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
         readers.Subtask.Config = readers.Subtask.Config with { OwnSettings = new() { AllowCascades = true } };
 
         await readers.Subtask.WriteAsync(Cascade);
-        Assert.Equal("Normal AO-CAP-8110", await readers.FeedSaysAsync("`c`"));
+        Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("CASCADE"));
+        await readers.AcceptAsync("cascades, truncates", server);
         await readers.AssertEqualAsync();
         await readers.PauseAsync();
         await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
 
         Assert.Equal("warning", await readers.TaskSaysAsync("`c`"));
-        Assert.Equal("Normal AO-CAP-8110", await readers.FeedSaysAsync("`c`"));
         await readers.Subtask.WriteAsync("DROP TABLE c; INSERT t VALUES (1, 1)");
         await readers.AssertEqualAsync();
-        await readers.Feed.UntilAsync(
-            feed => !feed.Notes.Any(note => note.Contains("CASCADE", StringComparison.Ordinal)));
         Assert.Empty(readers.Subtask.Status.Warnings);
     }
 
@@ -108,7 +106,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
             $"{install} SET {semi}_wait_point = AFTER_SYNC, {semi}_timeout = 2500, {semi}_enabled = 1");
         await readers.Subtask.WriteAsync(Cascade);
 
-        Assert.Equal("Normal AO-CAP-8110", await readers.FeedSaysAsync("`c`"));
+        Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("CASCADE"));
     }
 
     [Fact]

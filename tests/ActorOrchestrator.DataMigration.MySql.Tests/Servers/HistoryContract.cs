@@ -144,10 +144,11 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
 
         await first.StopAsync();
         await readers.FailOverAsync(second);
+        Assert.Equal("Warning AO-CAP-8119", await readers.FeedSaysAsync("errant transactions"));
+        await readers.AcceptAsync("unlogged-changes", first, second);
         await readers.Feed.UntilAsync(feed => IsOn(feed, second) && feed.Code is "AO-CAP-8109");
         await second.ExecuteAsync("CREATE USER another");
         Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions"));
-        Assert.Equal("Warning AO-CAP-8112", await readers.FeedSaysAsync("errant transactions"));
         await readers.Subtask.PauseAsync();
         await first.RestartAsync();
         await readers.FailOverAsync(first);
@@ -186,7 +187,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
 
         Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions, such as"));
-        Assert.Equal("Normal AO-CAP-8112", await readers.FeedSaysAsync("errant transactions, such as"));
+        Assert.Equal("Warning AO-CAP-8119", await readers.FeedSaysAsync("errant transactions, such as"));
     }
 #endif
 

@@ -175,6 +175,41 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         await task.AssertEqualAsync("SELECT * FROM a UNION ALL SELECT * FROM b ORDER BY id");
     }
 
+    [Fact]
+    public async Task Each_event_of_a_newer_replica_tells_whether_its_cascades_are_logged()
+    {
+        await using LocalServer primary = await TestServers.StartAsync();
+        await using LocalServer replica = await TestServers.StartReleaseAsync("9", FeedServer.Full);
+        await replica.ReplicateAsync(primary);
+        await using Subtask task = await Subtask.OnAsync(replica, servers.Target, "DO 0");
+        await primary.ExecuteAsync($"""
+            CREATE DATABASE IF NOT EXISTS {task.Name}; USE {task.Name}; CREATE TABLE p (id INT PRIMARY KEY);
+            CREATE TABLE c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES p (id) ON DELETE CASCADE);
+            INSERT p VALUES (1), (2), (3); INSERT c VALUES (1), (2), (3)
+            """);
+        await replica.CatchUpAsync(primary);
+        await task.CatchUpAsync();
+        await using Rig feed = await Rig.StartAsync($"{Rig.Source(replica)}tables: [{task.Name}.c]");
+        await feed.LiveAsync();
+
+        await task.WriteAsync("DELETE FROM p WHERE id = 1");
+        await primary.ExecuteAsync($"DELETE FROM {task.Name}.p WHERE id = 2");
+        await replica.CatchUpAsync(primary);
+
+        await task.AssertEqualAsync("SELECT * FROM c");
+        Assert.Equal("AO-CAP-8119", (await feed.UntilAsync(view => view.State is FeedState.Failed)).Code);
+        Assert.Equal(["2", "3"], feed.Consumer.Rows);
+
+        // The target cannot repeat a cascade whose parent is not moved.
+        await primary.ExecuteAsync($"""
+            CREATE DATABASE outside; CREATE TABLE outside.p (id INT PRIMARY KEY); INSERT outside.p VALUES (3);
+            ALTER TABLE {task.Name}.c ADD FOREIGN KEY (id) REFERENCES outside.p (id) ON DELETE CASCADE;
+            DELETE FROM outside.p
+            """);
+        await replica.CatchUpAsync(primary);
+        await task.FailsAsync("AO-SRC-4617", "outside");
+    }
+
     private static object?[] ValuesOf(Rig feed, ChangeKind kind) =>
     [
         .. from change in feed.Consumer.Changes
@@ -195,7 +230,8 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         await Timestamps.MoveAsync(task, release is "5.7" ? "" : ", explicit_defaults_for_timestamp = OFF");
 
         string tables = $"tables: [{task.Name}.t, {task.Name}.n, {task.Name}.m]";
-        await using Rig feed = await Rig.StartAsync(Rig.Source(source) + tables);
+        const string Accept = "accept: { '*.t': [inexact-values], '*.n': [truncates, unlogged-changes] }";
+        await using Rig feed = await Rig.StartAsync($"{Rig.Source(source)}{tables}\n{Accept}");
         await feed.LiveAsync();
 
         await task.WriteAsync($"DELETE FROM t ORDER BY id; {Changes}");

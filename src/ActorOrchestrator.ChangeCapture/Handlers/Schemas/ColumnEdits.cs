@@ -15,13 +15,6 @@ internal sealed record ColumnEdits(LoggedDdl Statement, DdlStatement[] Parts)
 
     public IEnumerable<AddColumn> Additions => Parts.OfType<AddColumn>();
 
-    /// <summary>The columns that get a type to which a server rounds values, even in strict mode. Their former types
-    /// are unknown.</summary>
-    public IEnumerable<string> Conversions =>
-        from change in Parts.OfType<ModifyColumn>()
-        where LoggedDefinition.ColumnOf(change.Definition.Column).Kind is not (ColumnKind.Text or ColumnKind.Bytes)
-        select change.Definition.Column.Name;
-
     /// <summary>Its table, and those that an online schema change may replace with that one.</summary>
     public IEnumerable<QualifiedName> Tables =>
         Statement.Names is [var name, ..] ? TableFilter.OriginalsOf(name).Prepend(name) : [];

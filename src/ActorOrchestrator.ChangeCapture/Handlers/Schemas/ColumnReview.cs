@@ -12,7 +12,6 @@ internal sealed class ColumnReview
     private readonly FormerNames _former;
     private readonly ChangeTable[] _tables;
     private readonly ILookup<QualifiedName, string> _reused;
-    private readonly ILookup<QualifiedName, string> _converted;
 
     /// <param name="rule">Of the routes.</param>
     /// <param name="formerTables">The names that its table has had in the backlog.</param>
@@ -35,11 +34,6 @@ internal sealed class ColumnReview
             from edits in statements
             from table in edits.Tables.Where(name => rule.Matches(name) || formerTables.Contains(name)).TakeLast(1)
             from name in _former.Follow(edits, rule.IsOneTable)
-            select (table, name)).ToLookup(one => one.table, one => one.name);
-        _converted = (
-            from edits in statements
-            from table in edits.Tables.Where(rule.Matches)
-            from name in edits.Conversions
             select (table, name)).ToLookup(one => one.table, one => one.name);
         FormerName[] former = [.. _former.All];
         _tables =
@@ -64,6 +58,12 @@ internal sealed class ColumnReview
 
     /// <summary>The tables of which a route lacks values, each with the names.</summary>
     public List<(QualifiedName Table, string Name)> Lacking { get; } = [];
+
+    /// <summary>The tables of which a route has the values of another column than the one that has the name now.
+    /// </summary>
+    public IEnumerable<QualifiedName> Stale =>
+        Lacking.Where(one => _reused[one.Table].Contains(Names.Normalize(one.Name), StringComparer.Ordinal))
+            .Select(one => one.Table);
 
     /// <summary>See <see cref="MappingGaps"/>.</summary>
     public List<string> Gaps { get; } = [];
@@ -121,11 +121,6 @@ internal sealed class ColumnReview
     private void AddDoubts(Route route, ChangeTable table, MemberBinding binding)
     {
         string column = $"{table}.{table.Columns[binding.Column].Name}";
-        if (_converted[table.Id].Select(table.Resolve).Contains(binding.Column))
-        {
-            Doubts.Add($"{column} was redefined. If that has rounded its values, send a snapshot of {table}.");
-        }
-
         if (route is ActorRoute && _reused[table.Id].Contains(Names.Normalize(binding.Name), StringComparer.Ordinal))
         {
             Doubts.Add($"{column} is another column now. If it chooses the actor, the former actors keep their rows.");

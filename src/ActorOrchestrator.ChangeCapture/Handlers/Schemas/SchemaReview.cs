@@ -108,9 +108,20 @@ internal sealed class SchemaReview
         _rules.SelectMany(rule => rule.Lacking).Distinct();
 
     /// <summary>Records the review, together with the snapshots that it relies on.</summary>
+    /// <exception cref="FeedException">AO-CAP-8119: it needs a snapshot that the file does not allow.</exception>
     public StatusRecord ApplyTo(StatusRecord status)
     {
         Cursor cursor = status.Checkpoint;
+        IEnumerable<QualifiedName> stale =
+            _rules.SelectMany(rule => rule.Stale).Where(table => !SnapshotPlan.Awaits(status.Checkpoint, table));
+        if (!_spec.HasSnapshot && Gap.In(_spec, stale, GapKinds.UnloggedChanges) is [_, ..] gaps)
+        {
+            throw Gap.Stop(
+                _spec, gaps,
+                $"A column of {Gap.Names(gaps)} has taken the name of another, whose values the application would "
+                + $"keep. Run `ao feed snapshot {_spec.Name} TABLE`, and resume the feed.");
+        }
+
         foreach (QualifiedName table in _spec.HasSnapshot ? Lacking.Select(one => one.Table).Distinct() : [])
         {
             cursor = SnapshotPlan.Awaits(cursor, table) ? cursor : SnapshotPlan.Queue(cursor, table);
@@ -139,12 +150,12 @@ internal sealed class SchemaReview
     public void Accept(long statement) => _known.Add(statement);
 
     /// <summary>Takes the pieces in their order.</summary>
-    /// <exception cref="FeedException">AO-CAP-8132: the feed has to wait for a version with a table's new name.
-    /// </exception>
+    /// <exception cref="FeedException">The feed has to wait for a version that has a table's new name (AO-CAP-8132),
+    /// or that takes a truncate (AO-CAP-8119).</exception>
     public Piece Admit(Piece piece)
     {
         piece = _renamed.Apply(piece);
-        if (piece.Statements.IsEmpty)
+        if (!piece.IsDdl)
         {
             return piece;
         }
@@ -162,6 +173,11 @@ internal sealed class SchemaReview
                     + "version that calls RemoveTable for the old name, and declares the new one if it needs the rows.",
                     isFinal: false);
             }
+        }
+
+        foreach (Change truncate in piece.Changes.Where(change => change.Kind is ChangeKind.Truncate))
+        {
+            RequireTaken(truncate.Table.Id);
         }
 
         return piece;
@@ -209,6 +225,20 @@ internal sealed class SchemaReview
                 "AO-CAP-8132",
                 $"This version replaces {removed} with {missing}, which does not exist. The feed waits for the "
                 + "migration that renames or creates it.",
+                isFinal: false);
+        }
+    }
+
+    /// <summary>The feed tries again, because the remedy is a version of the application.</summary>
+    private void RequireTaken(QualifiedName truncated)
+    {
+        if (_routes.FirstOrDefault(route => route.Tables.Matches(truncated) && !route.TakesTruncates) is { } unaware
+            && Gap.In(_spec, [truncated], GapKinds.Truncates) is [_] gaps)
+        {
+            throw Gap.Stop(
+                _spec, gaps,
+                $"Rows have left {Gap.Names(gaps)} without deletes, as by a TRUNCATE, and {unaware.Name} would keep "
+                + "them. Only a handler with OnTruncateAsync can be told.",
                 isFinal: false);
         }
     }

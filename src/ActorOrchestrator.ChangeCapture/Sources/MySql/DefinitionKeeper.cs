@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Definitions;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
@@ -64,11 +66,15 @@ internal sealed class DefinitionKeeper(SourceContext context, SourceMonitor sour
             (TableSchema definition, List<EnumMember> unresolved) = await EnumMemberReader
                 .ResolveAsync(server, table, tables.Definitions![table]!, members, stop).ConfigureAwait(false);
             tables.Definitions = tables.Definitions.With(table, definition);
-            unresolved.ForEach(member => context.Note(new Finding(
-                "AO-CAP-8128",
-                $"A value of {rows.Table}.{definition.Columns[member.Column].Spelled} was sent with a question mark, "
-                + "which may stand for an emoji: the server does not show this member of the ENUM or SET, and no row "
-                + "with it was found. Set binlog_row_metadata = FULL to get the exact value.")));
+            if (unresolved is [var member, ..] && Gap.In(context.Spec, [table], GapKinds.InexactValues) is [_] gaps)
+            {
+                throw Gap.Stop(
+                    context.Spec, gaps,
+                    $"A value of {rows.Table}.{definition.Columns[member.Column].Spelled} would be sent with a "
+                    + "question mark, which may stand for an emoji: the server does not show this member of the ENUM "
+                    + "or SET, and no row with it was found. Insert such a row and resume the feed. With "
+                    + "binlog_row_metadata = FULL, later changes have the exact value.");
+            }
         }
     }
 

@@ -183,7 +183,7 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
     {
         await source.CheckTablesAsync(stop).ConfigureAwait(false);
 
-        // A feed stays where a filter has been added, and warns. It does not move to a host that has one.
+        // A feed stops where a filter has been added, unless it accepts that. It does not move to a host with one.
         bool isOwn = hosts.Length is 1 || source.Server.Id == cursor.Server;
         if (source.Findings.Where(one => ServerCheck.Refuses(one) || (!isOwn && ServerCheck.Filters(one))).ToArray()
             is [_, ..] wrong)

@@ -1,3 +1,5 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Schemas.Ddl;
@@ -15,6 +17,8 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
     private (ImmutableArray<SourceFinding> Findings, TimeSpan? Retention) _reported;
     private HostSurvey _survey = new();
     private Finding? _trouble;
+
+    public CascadeGuard Cascades { get; } = new(context.Spec, source);
 
     /// <summary>Why changes do not arrive, although the log is read.</summary>
     public Finding? Hindrance => _trouble ?? _survey.Rival;
@@ -36,7 +40,7 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
             .ConfigureAwait(false) ?? _survey;
     }
 
-    /// <exception cref="FeedException">AO-CAP-8205: history rows would follow.</exception>
+    /// <exception cref="FeedException">History rows would follow, or cascades be missed.</exception>
     public async Task CheckAsync(QueryEvent query, CancellationToken stop)
     {
         if (source.Server.IsMariaDb && SourceTables.AddsVersioning(query)
@@ -46,6 +50,7 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
             throw Versioned(SourceCheck.Versioned($"{table}"));
         }
 
+        Cascades.Check(query);
         await source.CheckTablesAsync(query, stop).ConfigureAwait(false);
         Report();
     }
@@ -69,21 +74,33 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
             throw new FeedException(why.Code, why.Reason, isFinal: false);
         }
 
+        if (Cascades.Refusal is { } refusal)
+        {
+            throw refusal;
+        }
+
+        RequireUnfiltered();
         _reported = (source.Findings, source.State.Retention);
         _trouble = source.Find(SourceProblem.ReplicationStands) is { } stands
             ? ServerCheck.At(source, "AO-CAP-8109", stands.Text)
             : null;
         context.Report(ServerCheck.ReportOf(source));
-
-        // The rows stay missing when the filter has gone, and so does the note.
-        foreach (SourceFinding filter in source.Findings.Where(ServerCheck.Filters))
-        {
-            _trouble = ServerCheck.At(source, "AO-CAP-8112", filter.Text);
-            context.Note(_trouble);
-        }
     }
 
     public ValueTask DisposeAsync() => _surveys.DisposeAsync();
+
+    private void RequireUnfiltered()
+    {
+        if (source.Findings.FirstOrDefault(ServerCheck.Filters) is { } filter
+            && Gap.In(context.Spec, SourceCheck.Filtered(source.State), GapKinds.UnloggedChanges) is [_, ..] gaps)
+        {
+            string problem = ServerCheck.At(source, Gap.Code, filter.Text).Reason;
+            throw new FeedException(Gap.Code, $"{problem} {Gap.HowToAccept(context.Spec, gaps)}")
+            {
+                Lasting = [.. gaps],
+            };
+        }
+    }
 
     private static FeedException Versioned(string text) =>
         new("AO-CAP-8205", $"{text} Or drop the versioning, and resume the feed with --snapshot.");

@@ -1,3 +1,5 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
@@ -69,16 +71,10 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
 
             context.SnapshotWaits(null);
             follower._watch.Report();
-            string? errant =
-                await new ErrantSearch(server).WarningAsync(host.From!, cursor.Server, stop).ConfigureAwait(false);
+            await RequireNoErrantAsync(context.Spec, host, server, cursor, stop).ConfigureAwait(false);
             await follower._definitions.OpenAsync(server, host.From!.Start, stop).ConfigureAwait(false);
             follower._window.KeepDefinitions();
             await follower._log.ConnectAsync(stop).ConfigureAwait(false);
-            if (errant is not null)
-            {
-                context.Note(ServerCheck.At(host.Source, "AO-CAP-8112", errant));
-            }
-
             return follower;
         }
         catch
@@ -148,6 +144,25 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     public static BinlogException AnotherServer() =>
         new(BinlogErrorKind.ServerChanged, "Another server answers at this address now.");
 
+    /// <summary>The feed tries again, because a host without these transactions may return.</summary>
+    private static async Task RequireNoErrantAsync(
+        FeedSpec spec, ChosenHost host, SqlSession server, Cursor cursor, CancellationToken stop)
+    {
+        Gap[] gaps = Gap.In(spec, host.Source.State.Tables.Keys, GapKinds.UnloggedChanges);
+        if (gaps is not []
+            && await new ErrantSearch(server).WarningAsync(host.From!, cursor.Server, stop).ConfigureAwait(false)
+                is { } errant)
+        {
+            Gap[] schemas = [.. gaps.Select(gap => gap with { Table = gap.Table with { Table = "" } }).Distinct()];
+            string problem = ServerCheck.At(host.Source, Gap.Code, errant).Reason;
+            throw Gap.Stop(
+                spec, schemas,
+                $"{problem} They may have changed the feed's tables. Bring back the former host, or empty the "
+                + "consumer's tables and resume the feed with --snapshot.",
+                isFinal: false);
+        }
+    }
+
     private Cursor Proved(Cursor cursor) => cursor with { Proof = _log.Proof.Text };
 
     /// <summary>What a chunk has to see; this server never gets the errant transactions of another.</summary>
@@ -198,6 +213,11 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             Piece? piece = _window.Take(query);
             await _definitions.VerifyAsync(stop).ConfigureAwait(false);
             return piece;
+        }
+
+        if (next is RowsEvent { MayHideCascades: true } parents)
+        {
+            _watch.Cascades.Check(parents);
         }
 
         if (next is RowsEvent rows && _window.Sends(rows) && _definitions.MustAsk(rows))

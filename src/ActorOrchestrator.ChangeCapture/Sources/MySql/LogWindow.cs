@@ -15,9 +15,6 @@ namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 /// <summary>Turns the events of a log into pieces, and places the chunks of a snapshot between them. Pure.</summary>
 internal sealed class LogWindow
 {
-    /// <summary>A session that logs statements may write thousands in a second.</summary>
-    private static readonly TimeSpan StatementNoteInterval = TimeSpan.FromMinutes(1);
-
     private readonly FeedSpec _spec;
     private readonly LogDialect _dialect;
     private readonly ColumnGuard _guard;
@@ -30,7 +27,6 @@ internal sealed class LogWindow
     private ChangeOrigin? _origin;
     private BinlogCheckpoint? _formerUntil;
     private TableStep.Created? _created;
-    private DateTimeOffset? _statementNotedAt;
     private bool _isSkipping;
     private bool _hasStatement;
     private bool _isXa;
@@ -224,7 +220,7 @@ internal sealed class LogWindow
 
         try
         {
-            if (!Sends(rows) || SkipIfUndecodable(rows.Table)
+            if (!Sends(rows) || SkipIfUndecodable(rows)
                 || Tables.Of(rows.Table, note => _notes = _notes.Add(note)) is not { } table)
             {
                 return;
@@ -242,22 +238,20 @@ internal sealed class LogWindow
                         : new RowDetail { Offset = rows.Offset, Row = row, Thread = rows.Thread });
             }
         }
-        catch (FeedException unreadable) when (unreadable.Code is not ColumnGuard.Code)
+        catch (FeedException unreadable) when (unreadable.Code is not (ColumnGuard.Code or Gap.Code))
         {
             throw Skippable(unreadable.Code, unreadable.Reason, unreadable.InnerException);
         }
     }
 
-    private bool SkipIfUndecodable(TableMap map)
+    private bool SkipIfUndecodable(RowsEvent rows)
     {
-        if (!Tables.IsUndecodable(map))
+        if (!Tables.IsUndecodable(rows.Table))
         {
             return false;
         }
 
-        QualifiedName table = LogTables.NameOf(map);
-        (Cursor, Finding? note) = _skipped.SkipUndecodable(Cursor, table, Tables.IsChangedLater(table));
-        _notes = note is null ? _notes : _notes.Add(note);
+        _skipped.RequireDispensable(Cursor, rows, Tables.IsChangedLater(LogTables.NameOf(rows.Table)), _origin!);
         return true;
     }
 
@@ -286,6 +280,7 @@ internal sealed class LogWindow
     {
         LoggedDdl logged = _dialect.Read(query, _origin!.Gtid);
         (WrittenDdl ddl, StatementHead head) = (logged.Written, logged.Head);
+        TableDefinitions? before = Tables.Definitions;
         Tables.Follow(logged);
         _hasStatement = true;
         _statements = logged.ChangesDefinitions ? _statements.Add(logged) : _statements;
@@ -330,8 +325,13 @@ internal sealed class LogWindow
             AddSchemaChanges(ddl, steps, [.. head.Tables.Select(_dialect.Spell)]);
         }
 
-        var moved = new MovedRows(_spec, steps);
-        foreach (QualifiedName table in moved.Truncates)
+        var moved = new MovedRows(_spec, RowEffects.Of(logged, steps, before));
+        if (!_isSkipping)
+        {
+            moved.RequireNoGap();
+        }
+
+        foreach (QualifiedName table in moved.Truncates.Distinct())
         {
             // Debezium's truncate has the schema of the rows.
             ChangeTable emptied = _spec.Debezium is not null && Tables.Definitions?[table] is { } definition
@@ -341,7 +341,6 @@ internal sealed class LogWindow
         }
 
         _snapshots.AddRange(moved.Snapshots);
-        _notes = _notes.AddRange(moved.Notes.Select(note => NoteList.Dated(note, _origin!.Time)));
     }
 
     private void AddSchemaChanges(WrittenDdl ddl, ImmutableArray<TableStep> steps, QualifiedName[] tables)
@@ -370,14 +369,13 @@ internal sealed class LogWindow
         }
 
         if (!NameRules.IsHousekeeping(tables[0].Schema, tables[0].Table)
-            && !(_origin!.Time - _statementNotedAt < StatementNoteInterval))
+            && Gap.In(_spec, tables, GapKinds.UnloggedChanges) is [_, ..] gaps)
         {
-            _statementNotedAt = _origin.Time;
-            var note = new Finding(
-                "AO-CAP-8123",
-                "A session logs statements instead of rows. What they change in the feed's tables through a trigger, "
-                + $"a view or a function is not sent. {Advice} Then run `ao feed snapshot {_spec.Name} TABLE`.");
-            _notes = _notes.Add(NoteList.Dated(note, _origin.Time, $", on {tables[0].Schema}.{tables[0].Table}"));
+            throw Gap.Stop(
+                _spec, gaps,
+                $"A change of {Gap.Names(gaps)} was logged as SQL. The consumer would miss what it has done to the "
+                + $"feed's tables through a trigger, a view or a function. {Advice}"
+                + SourceAdvice.Skip(_spec.Name, _origin!));
         }
     }
 
@@ -387,16 +385,17 @@ internal sealed class LogWindow
         {
             return StepReader.Read(query.Sql, query.Schema, (TextModes)(query.SqlMode ?? 0), _dialect.LowersNames);
         }
-        catch (DdlException unreadable)
+        catch (DdlException unreadable) when (!_isSkipping)
         {
-            string reason = $"The statement before {query.Position} cannot be read, and may have renamed a table or "
-                + "a column, or moved rows. See it with SHOW BINLOG EVENTS.";
-            if (!_isSkipping && !_spec.Columns.IsEmpty)
-            {
-                throw Skippable("AO-CAP-8108", $"{reason} Check the column rules.", unreadable);
-            }
-
-            _notes = _notes.Add(new Finding("AO-CAP-8108", reason));
+            throw Skippable(
+                "AO-CAP-8108",
+                $"The statement before {query.Position} cannot be read, and may have renamed a table or a column, or "
+                + "moved rows. See it with SHOW BINLOG EVENTS, and check the column rules.",
+                unreadable);
+        }
+        catch (DdlException)
+        {
+            // The user has asked to skip it.
             return [];
         }
     }

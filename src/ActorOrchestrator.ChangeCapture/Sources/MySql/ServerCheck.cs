@@ -40,8 +40,8 @@ internal static class ServerCheck
         source.State.Retention,
         [
             .. from finding in source.Findings
-               where !Filters(finding)
-                   && finding.Problem is not (SourceProblem.MissingPrivilege or SourceProblem.ReplicationStands)
+               where finding.Problem
+                   is not (SourceProblem.MissingPrivilege or SourceProblem.ReplicationStands or SourceProblem.Cascade)
                select At(source, SourceReport.Code, finding.Text),
         ]);
 
@@ -78,7 +78,9 @@ internal static class ServerCheck
             .ConfigureAwait(false);
         return
         [
-            .. source.Findings.Select(finding => Weigh(source, finding, isSpare)),
+            .. source.Findings.Where(finding => finding.Problem is not SourceProblem.Cascade)
+                .Select(finding => Weigh(source, finding, isSpare)),
+            .. Gaps(source, spec),
             .. Visibility(source, spec),
             .. RowMetadata(source),
             .. warnings.Take(Limits.Notes),
@@ -103,6 +105,24 @@ internal static class ServerCheck
         _ when Refuses(finding) || Filters(finding) => At(source, "AO-CAP-8101", finding.Text),
         _ => At(source, SourceReport.Code, finding.Text) with { IsWarning = true },
     };
+
+    private static IEnumerable<Finding> Gaps(SourceMonitor source, FeedSpec spec)
+    {
+        if (new CascadeGuard(spec, source).Refusal is { } refusal)
+        {
+            yield return refusal.Finding;
+        }
+
+        // A connector passes over a TRUNCATE by default, so whoever replaces one should know that a feed does not.
+        if (spec.Debezium is not null && !spec.SendsTruncates
+            && Gap.In(spec, source.State.Tables.Keys, GapKinds.Truncates) is [_, ..] gaps)
+        {
+            Gap[] schemas = [.. gaps.Select(gap => gap with { Table = gap.Table with { Table = "" } }).Distinct()];
+            const string Problem = "Unlike the connector, the feed stops when a table is truncated or dropped, "
+                + "because the consumer would keep its rows.";
+            yield return Gap.Stop(spec, schemas, Problem).Finding with { IsWarning = true };
+        }
+    }
 
     private static Finding Warning(SourceMonitor source, string text) =>
         At(source, "AO-CAP-8101", text) with { IsWarning = true };

@@ -22,7 +22,9 @@ internal sealed class SkippedRows(FeedSpec spec, Cursor start, long server)
            select (BinlogPosition.Parse(job.JoinedAt!), new TableCache<QualifiedName, bool>(SnapshotPlan.Takes(job))),
     ];
 
-    private readonly HashSet<QualifiedName> _noted = [];
+    public static string Undecodable(string tables) =>
+        $"Changes of {tables} cannot be decoded: the binlog has no column names, and the table's definition at that "
+        + "position is unknown.";
 
     public bool IsBeforeJoin(RowsEvent rows)
     {
@@ -37,32 +39,27 @@ internal sealed class SkippedRows(FeedSpec spec, Cursor start, long server)
         return false;
     }
 
-    /// <summary>Passes over rows that cannot be decoded.</summary>
+    /// <summary>For rows that cannot be decoded.</summary>
     /// <param name="cursor">Before their transaction.</param>
-    /// <param name="table">Theirs.</param>
+    /// <param name="rows">Of a table of the feed.</param>
     /// <param name="isChangedLater">Whether a later DDL on the table is already executed. All rows that a snapshot
     /// reads from now on are then newer than these.</param>
-    /// <exception cref="FeedException">They are events of an outbox, which later events must not overtake.</exception>
-    public (Cursor After, Finding? Note) SkipUndecodable(Cursor cursor, QualifiedName table, bool isChangedLater)
+    /// <param name="origin">Their transaction.</param>
+    /// <exception cref="FeedException">AO-CAP-8119: no snapshot replaces them, and the file does not accept that.
+    /// </exception>
+    public void RequireDispensable(Cursor cursor, RowsEvent rows, bool isChangedLater, ChangeOrigin origin)
     {
-        string name = $"{TableRule.Of(table)}";
-        if (spec.IsOutboxTable(table))
-        {
-            throw new FeedException(TableGaps.Code, $"{TableGaps.Cause(name)} {SourceAdvice.StartOver}");
-        }
+        QualifiedName table = LogTables.NameOf(rows.Table);
 
-        if (!isChangedLater || !SnapshotPlan.Awaits(cursor, table))
+        // A snapshot has neither deletes, nor the former keys of updates, nor the events that an outbox has deleted.
+        bool isReplaced = rows.Change is RowsKind.Insert && isChangedLater && SnapshotPlan.Awaits(cursor, table)
+            && !spec.IsOutboxTable(table);
+        if (!isReplaced && Gap.In(spec, [table], GapKinds.UnloggedChanges) is [_, ..] gaps)
         {
-            TableGaps gaps = cursor.Gaps ?? new(LogPlaces.TextOf(BinlogCheckpoint.Parse(cursor.Position!)), []);
-            return (cursor with { Gaps = gaps.Add(table) }, null);
+            throw Gap.Stop(
+                spec, gaps,
+                $"{Undecodable(Gap.Names(gaps))} If the account lacks SELECT on the table, grant it and resume the "
+                + $"feed. Otherwise: {SourceAdvice.StartOver}{SourceAdvice.Skip(spec.Name, origin)}");
         }
-
-        if (!_noted.Add(table))
-        {
-            return (cursor, null);
-        }
-
-        const string Outcome = "The pending snapshot replaces them. Rows that they deleted stay at the consumer.";
-        return (cursor, new Finding(TableGaps.Code, $"{TableGaps.Cause(name)} {Outcome}"));
     }
 }

@@ -12,6 +12,10 @@ internal static class SourceFailures
         string at = AddressOf(server);
         (string code, string reason, bool isFinal) = failure.Kind switch
         {
+            _ when failure.ContinuesAt is { } next => (
+                "AO-CAP-8113",
+                $"{at}: {failure.Detail} All changes before it were sent. Resume the feed with --from {next}.",
+                true),
             BinlogErrorKind.LogPurged =>
                 ("AO-CAP-8102", $"{at} has purged the binlog that this feed needs. {SourceAdvice.StartOver}", true),
             BinlogErrorKind.ServerIdTaken => (

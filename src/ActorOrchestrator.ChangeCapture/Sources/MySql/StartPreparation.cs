@@ -1,7 +1,7 @@
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Definitions;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
-using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
@@ -88,9 +88,10 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
             }
         }
 
-        string cause = TableGaps.Cause(string.Join(", ", undecodable.Select(TableRule.Of)));
         const string Advice = "Choose a start after the table's last DDL, or start with a snapshot instead.";
-        return undecodable.Count is 0 ? [] : [new Finding(TableGaps.Code, $"{cause} {Advice}")];
+        return Gap.In(context.Spec, undecodable, GapKinds.UnloggedChanges) is [_, ..] gaps
+            ? [Gap.Stop(context.Spec, gaps, $"{SkippedRows.Undecodable(Gap.Names(gaps))} {Advice}").Finding]
+            : [];
     }
 
     private bool IsReadable(TableRule rule) => rule.IsNot || host.Source.State.Grants.Has(

@@ -125,7 +125,6 @@ internal sealed class StepReader
         QualifiedName table = Table();
         QualifiedName? renamed = null;
         List<(string, string?)> columns = [];
-        bool hasNewKey = false;
         SkipWait();
         do
         {
@@ -142,7 +141,7 @@ internal sealed class StepReader
                 renamed = Table();
             }
 
-            hasNewKey |= ReadRest(table);
+            ReadRest(table);
         }
         while (_reader.Take(","));
 
@@ -150,7 +149,7 @@ internal sealed class StepReader
         if (ignores)
         {
             const string By = "ALTER IGNORE TABLE";
-            _steps.Add(hasNewKey ? new RowsLeft(table, By) : new Rewritten(table, By));
+            _steps.AddRange(new RowsLeft(table, By), new Rewritten(table, By));
         }
 
         if (columns is not [])
@@ -210,7 +209,8 @@ internal sealed class StepReader
         {
             if (_reader.Is("VALUES") && _reader.Is("IN", 1))
             {
-                _steps.Add(new Rewritten(table, "REORGANIZE PARTITION"));
+                _steps.Add(new RowsLeft(table, "REORGANIZE PARTITION"));
+                return;
             }
         }
     }
@@ -249,13 +249,10 @@ internal sealed class StepReader
         return true;
     }
 
-    /// <returns>Whether the rest of the clause makes a key unique.</returns>
-    private bool ReadRest(QualifiedName table)
+    private void ReadRest(QualifiedName table)
     {
-        bool isUnique = false;
         while (!_reader.IsAtEnd && !_reader.Is(","))
         {
-            isUnique |= _reader.Is("UNIQUE") || _reader.Is("PRIMARY");
             if (_reader.Is("ENGINE") && _reader.Peek(_reader.Is("=", 1) ? 2 : 1).Text
                 .Equals("BLACKHOLE", StringComparison.OrdinalIgnoreCase))
             {
@@ -267,8 +264,6 @@ internal sealed class StepReader
                 _reader.Any();
             }
         }
-
-        return isUnique;
     }
 
     private void SkipWait()

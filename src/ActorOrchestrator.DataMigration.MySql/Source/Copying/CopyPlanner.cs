@@ -333,7 +333,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
         _ => tables.Where(table => table.Value.KeyNames.IsEmpty).Select(table => $"{table.Key} has no primary key")
             .Concat(
                 from table in tables
-                where !server.LogsCascades && !scope.Config.Settings.AllowCascades
+                where !scope.Config.Settings.AllowCascades
                     && table.Value.Schema.ForeignKeys.Any(key => key.Cascades)
                 select $"a foreign key changes rows of {table.Key}")
             .FirstOrDefault(),

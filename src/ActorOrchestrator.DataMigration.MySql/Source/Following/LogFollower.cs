@@ -233,13 +233,18 @@ internal sealed class LogFollower : IAsyncDisposable
     {
         var table = new TableName(rows.Table.Schema, rows.Table.Name);
         _cursor.Enter(table);
+        if (rows.MayHideCascades && _cursor.RunEnd > _given)
+        {
+            _watch.RequireRepeatableCascades(_cursor.Position);
+        }
+
         if (_cursor.RunEnd <= _given || _scope.IsInternal(table.Schema) || _scope.PendingOf(table) is { IsBegun: false }
             || await _decoders.FindAsync(table, rows.Table, _cursor, stop).ConfigureAwait(false) is not { } decoder)
         {
             return null;
         }
 
-        _checksKeys = rows.ForeignKeyChecks && !_watch.Source.Server.LogsCascades;
+        _checksKeys = rows.ForeignKeyChecks && !rows.LogsCascades;
         (_rows, _time) = ((rows.Read(decoder.Hints), decoder), rows.Timestamp.ToUnixTimeMilliseconds());
         return Interlocked.Exchange(ref _hasBegun, true)
             ? null

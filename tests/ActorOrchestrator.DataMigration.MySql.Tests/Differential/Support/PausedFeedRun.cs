@@ -34,8 +34,9 @@ internal static class PausedFeedRun
         await history.PlayAsync(10);
 
         // With snapshots of its own, a rename would repair whatever the feed had got wrong before.
-        await using Rig rig =
-            await Rig.StartAsync($"{Rig.Source(server)}tables: [{database}.*]\nsnapshot: none\nddl: true");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(server)}tables: [{database}.*]\nsnapshot: none\nddl: true\n"
+            + "accept: { '*.*': [truncates, unlogged-changes, inexact-values] }");
         await SnapshotAsync(rig);
         foreach (int round in new[] { 0, 1 })
         {

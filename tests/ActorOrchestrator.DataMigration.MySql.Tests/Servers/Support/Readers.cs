@@ -32,7 +32,16 @@ internal sealed class Readers : IAsyncDisposable
         return readers;
     }
 
-    public async Task ApplyAsync(string source) => _feed = await Rig.StartAsync($"{source}tables: [{Subtask.Name}.*]");
+    /// <summary>Lets the feed continue past one kind of gap.</summary>
+    public async Task AcceptAsync(string kind, params LocalServer[] hosts)
+    {
+        await Feed.ApplyAsync($"{Rig.Source(hosts)}tables: [{Subtask.Name}.*]\naccept: {{ '*.*': [{kind}] }}");
+        await Feed.Feeds.ResumeAsync(Rig.Feed);
+    }
+
+    /// <summary>The consumer keeps the rows of all tables together, so it needs no truncate at a rename.</summary>
+    public async Task ApplyAsync(string source) =>
+        _feed = await Rig.StartAsync($"{source}tables: [{Subtask.Name}.*]\naccept: {{ '*.*': [truncates] }}");
 
     /// <summary>A transaction for each row.</summary>
     public Task InsertAsync(int first, int count = 1) => Subtask.WriteAsync(
