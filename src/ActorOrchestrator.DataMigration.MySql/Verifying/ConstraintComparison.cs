@@ -64,8 +64,9 @@ internal sealed class ConstraintComparison
 
             bool admitsOtherRows = index.IsUnique && !index.Columns.Contains("", StringComparer.Ordinal)
                 && !_table.Target.Indexes.Any(one => Enforces(one, index));
+            bool isCommon = _table.Shards.All(other => other.Table.Indexes.Any(one => Enforces(one, index)));
             bool hasNamesake = extra.RemoveAll(one => IsSameName(one.Name, index.Name)) > 0;
-            (admitsOtherRows && !IsMerged ? _mismatches : _remarks).Add(hasNamesake
+            (admitsOtherRows && isCommon ? _mismatches : _remarks).Add(hasNamesake
                 ? $"The {TextOf(index)} has another definition in the target."
                 : $"The target lacks the {TextOf(index)}.");
         }

@@ -212,6 +212,24 @@ public sealed class DamageContract(SourceServers servers)
     }
 
     [Theory]
+    [InlineData(", ADD UNIQUE KEY other (v)", "Differs")]
+    [InlineData("", "Equal")]
+    public async Task A_merged_table_differs_without_a_unique_key_that_all_shards_have(string second, string verdict)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            "CREATE TABLE t (id INT PRIMARY KEY, v INT, UNIQUE KEY k (v)); "
+            + "CREATE TABLE u (id INT PRIMARY KEY, v INT, UNIQUE KEY k (v))");
+        subtask.Config = subtask.Config with { Routes = [new RouteRule(subtask.Name, "u", subtask.Name, "t")] };
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync($"SET sql_log_bin = 0; ALTER TABLE u DROP KEY k{second}");
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.DamageAsync("ALTER TABLE t DROP KEY k");
+
+        Assert.Equal(verdict, $"{Assert.Single(await comparison.AllAsync()).Verdict}");
+    }
+
+    [Theory]
     [InlineData("ALTER TABLE t DROP v", "Differs", "lacks the column `v`")]
     [InlineData("ALTER TABLE t MODIFY v TINYINT DEFAULT 1", "Differs", "`v` is TINYINT")]
     [InlineData("ALTER TABLE t ALTER v SET DEFAULT 2", "Differs", "the default '2'")]
