@@ -23,6 +23,9 @@ internal sealed record CutoverFacts(TaskView Task)
     /// <summary>Who can write although the servers are read-only, as sentences.</summary>
     public ImmutableArray<string> PrivilegedWriters { get; init; } = [];
 
+    /// <summary>The connections that <c>read_only</c> does not stop, as sentences.</summary>
+    public ImmutableArray<string> ConnectedWriters { get; init; } = [];
+
     /// <summary>Whether an interrupted cutover has marked the target.</summary>
     public bool IsMarked { get; init; }
 
@@ -41,8 +44,8 @@ internal sealed record CutoverFacts(TaskView Task)
 
     public EventFacts Events { get; init; } = new();
 
-    /// <summary>What the target's account needs in order to create the objects, as sentences.</summary>
-    public ImmutableArray<string> MissingPrivileges { get; init; } = [];
+    /// <summary>Why the objects cannot be created as they are, as sentences.</summary>
+    public ImmutableArray<string> ObjectObstacles { get; init; } = [];
 }
 
 /// <summary>What the servers' <c>event_scheduler</c> means for the events, as sentences.</summary>
@@ -90,6 +93,12 @@ internal sealed record StepOutcome
 
     /// <summary>Whether a source's binlog has changes that are newer than the last comparison.</summary>
     public bool HasNewWrites { get; init; }
+
+    /// <inheritdoc cref="CutoverFacts.ConnectedWriters"/>
+    public ImmutableArray<string> ConnectedWriters { get; init; } = [];
+
+    /// <inheritdoc cref="CutoverFacts.ObjectObstacles"/>
+    public ImmutableArray<string> ObjectObstacles { get; init; } = [];
 
     /// <summary>The object that the target has refused to create, with the server's message.</summary>
     public (MissingObject Object, string Reason)? Rejected { get; init; }

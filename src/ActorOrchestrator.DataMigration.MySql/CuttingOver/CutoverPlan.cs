@@ -61,6 +61,7 @@ internal sealed record CutoverPlan
                 CutoverStep.CatchUp,
                 .. firstComparison,
                 CutoverStep.CreateHarmlessObjects,
+                CutoverStep.Rehearse,
                 CutoverStep.CompareChanges,
                 CutoverStep.CloseSources,
                 .. FinalRound,
@@ -100,6 +101,8 @@ internal sealed record CutoverPlan
                 + "resume` and `ao task verify --repair`, and start again.",
                 .. Facts.Task.Subtasks.Select(subtask => $"{CutoverMarks.DeleteStatement(subtask.Config)};"),
             ]),
+            _ when !outcome.ConnectedWriters.IsEmpty || !outcome.ObjectObstacles.IsEmpty =>
+                RefusedFor([.. ConnectionRefusals(outcome.ConnectedWriters), .. outcome.ObjectObstacles]),
             _ => rest.RefusedFor(ComparisonRefusals(outcome.Tables, isFinal: Steps[0] is CutoverStep.FinalCompare)),
         };
     }
@@ -222,7 +225,7 @@ internal sealed record CutoverPlan
         {
             refusals.AddRange(facts.Objects.Blind.Select(
                 blind => $"{blind} Or create the objects yourself, and add --skip-objects."));
-            refusals.AddRange(facts.MissingPrivileges);
+            refusals.AddRange(facts.ObjectObstacles);
             if (facts.Events.Obstacle is { } obstacle)
             {
                 refusals.Add(obstacle);
@@ -248,8 +251,13 @@ internal sealed record CutoverPlan
                 + "sources have received them, and add --sources-closed.");
         }
 
+        refusals.AddRange(ConnectionRefusals(options.SourcesClosed ? [] : facts.ConnectedWriters));
         return refusals;
     }
+
+    private static ImmutableArray<string> ConnectionRefusals(ImmutableArray<string> writers) => writers.IsEmpty
+        ? []
+        : [.. writers, "If you have made sure that these connections no longer write, add --sources-closed."];
 
     private static string? RefusalOf(SubtaskView subtask) => subtask switch
     {

@@ -139,6 +139,7 @@ internal sealed class CutoverRunner(
             UnknownWriters = await Writers.FindUnknownWritersAsync(stop).ConfigureAwait(false),
             UncheckedReplicas = [.. topology.UncheckedReplicas],
             PrivilegedWriters = await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false),
+            ConnectedWriters = await Writers.FindConnectedWritersAsync(stop).ConfigureAwait(false),
             Events = await _objects.CheckEventsAsync(topology, stop).ConfigureAwait(false),
             IsMarked = cutover.IsMarked,
             HasBegunRollback = task.Record.Cutover is { StartsRollback: true },
@@ -147,10 +148,8 @@ internal sealed class CutoverRunner(
         _warnings.AddRange([.. facts.Unreadable, .. facts.Notes]);
         if (!cutover.SkipObjects)
         {
-            MissingObject[] creatable = [.. _planned.Missing.Where(missing => missing.Problem is null)];
-            ImmutableArray<string> privileges =
-                await ObjectPrivileges.MissingAsync(Servers.Target, creatable, stop).ConfigureAwait(false);
-            facts = facts with { Objects = _planned, MissingPrivileges = privileges };
+            ImmutableArray<string> obstacles = await _objects.RehearseAsync(topology, stop).ConfigureAwait(false);
+            facts = facts with { Objects = _planned, ObjectObstacles = obstacles };
         }
 
         if (cutover.IsMarked || isLoaded)
@@ -207,6 +206,12 @@ internal sealed class CutoverRunner(
                 return await CompareChangesAsync(Comparison, retryOpenTables: true, stop).ConfigureAwait(false);
             case CutoverStep.CreateHarmlessObjects:
                 return await _objects.CreateHarmlessAsync(plan, stop).ConfigureAwait(false);
+            case CutoverStep.Rehearse:
+                return new StepOutcome
+                {
+                    ObjectObstacles = await _objects.RehearseAsync(topology, stop).ConfigureAwait(false),
+                    ConnectedWriters = await Writers.FindConnectedWritersAsync(stop).ConfigureAwait(false),
+                };
             case CutoverStep.FinalCompare:
                 cutover.Report("4. Comparing what has changed.");
                 VerifyOptions unthrottled = Comparison with { MaxLoad = 100 };
@@ -291,7 +296,13 @@ internal sealed class CutoverRunner(
         ImmutableSortedDictionary<string, string> since, CancellationToken stop)
     {
         await Writers.DrainAsync(stop).ConfigureAwait(false);
-        return new StepOutcome { HasNewWrites = await HasNewWritesAsync(since, stop).ConfigureAwait(false) };
+
+        // In this order, a connection that writes and then ends is seen by one of the two.
+        return new StepOutcome
+        {
+            ConnectedWriters = await Writers.FindConnectedWritersAsync(stop).ConfigureAwait(false),
+            HasNewWrites = await HasNewWritesAsync(since, stop).ConfigureAwait(false),
+        };
     }
 
     private async Task<bool> HasNewWritesAsync(ImmutableSortedDictionary<string, string> since, CancellationToken stop)

@@ -16,6 +16,9 @@ internal enum CutoverStep
     /// <summary>Creates the objects that do not disturb the running task.</summary>
     CreateHarmlessObjects,
 
+    /// <summary>Repeats the trials of the dry run, since the comparison may have taken hours.</summary>
+    Rehearse,
+
     /// <summary>Sets or waits for <c>read_only</c>. The outage begins here.</summary>
     CloseSources,
 

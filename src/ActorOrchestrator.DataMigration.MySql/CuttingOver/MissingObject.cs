@@ -9,11 +9,17 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// <param name="Sql">The statement that creates it.</param>
 internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql)
 {
+    /// <summary>Undoes <see cref="Settings"/>.</summary>
+    public const string ResetSession = $"SET NAMES utf8mb4,sql_mode={ComparedServer.Mode},time_zone='+00:00'";
+
     /// <summary>The session that it needs, as the list of a SET statement; empty for any.</summary>
     public string Settings { get; init; } = "";
 
     /// <summary>The name of a check or a foreign key; empty for all else.</summary>
     public string Constraint { get; init; } = "";
+
+    /// <summary>What its server calls an object of an unknown kind; empty for all else.</summary>
+    public string Type { get; init; } = "";
 
     /// <summary>Why <see cref="Sql"/> must not be executed as it is; null if it can be.</summary>
     public string? Problem { get; init; }
@@ -44,8 +50,7 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
         }
         finally
         {
-            await target.QueryAsync($"SET NAMES utf8mb4,sql_mode={ComparedServer.Mode},time_zone='+00:00'", stop)
-                .ConfigureAwait(false);
+            await target.QueryAsync(ResetSession, stop).ConfigureAwait(false);
         }
     }
 
@@ -61,6 +66,7 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
         ObjectKind.Counter => $"the AUTO_INCREMENT counter of {Name}",
         ObjectKind.Check => $"the check {Quoted.Write(Constraint)} of {Name}",
         ObjectKind.ForeignKey => $"the foreign key {Quoted.Write(Constraint)} of {Name}",
+        ObjectKind.Unknown => $"the {Type.ToLowerInvariant()} {Name}",
         _ => $"the {Kind.ToString().ToLowerInvariant()} {Name}",
     };
 }
@@ -78,4 +84,7 @@ internal enum ObjectKind
     Counter,
     Event,
     Trigger,
+
+    /// <summary>Any other, such as a package of MariaDB. It is neither created nor compared.</summary>
+    Unknown,
 }

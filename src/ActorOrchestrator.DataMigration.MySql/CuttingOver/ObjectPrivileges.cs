@@ -3,7 +3,8 @@ using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
-/// <summary>Foresees whether the accounts may do what cannot be tried before the outage.</summary>
+/// <summary>Reads from an account's grants what <see cref="Rehearsal"/> cannot try without leaving something behind.
+/// </summary>
 internal static class ObjectPrivileges
 {
     /// <returns>What to do, for each privilege or feature that is missing.</returns>
@@ -22,11 +23,9 @@ internal static class ObjectPrivileges
         Grants grants = await target.GrantsAsync(stop).ConfigureAwait(false);
         string user = (await target.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false))[0][0];
         string account = Grants.AccountOf(user);
-        int at = user.LastIndexOf('@');
-        string own = $" DEFINER={Quoted.Write(user[..at])}@{Quoted.Write(user[(at + 1)..])} ";
         List<string> missing =
         [
-            .. from schema in objects.GroupBy(
+            .. from schema in objects.Where(one => one.IsHarmless).GroupBy(
                    one => one.Name.Schema, one => PrivilegeOf(one.Kind, target.Profile.IsMariaDb),
                    StringComparer.Ordinal)
                let lacking = schema.Distinct(StringComparer.Ordinal).Where(one => !grants.Has(one, schema.Key))
@@ -34,49 +33,18 @@ internal static class ObjectPrivileges
                select "The target's account may not create all objects. Run there: GRANT "
                    + $"{string.Join(", ", lacking)} ON {Quoted.Write(schema.Key)}.* TO {account};",
         ];
-        string setsDefiners = target.Profile switch
-        {
-            { IsMariaDb: true } => "SET USER",
-            { IsTiDb: true } => "SUPER",
-            { Version: var version } when version >= new Version(8, 2) => "SET_ANY_DEFINER",
-            { Version.Major: >= 8 } => "SET_USER_ID",
-            _ => "SUPER",
-        };
-        if (!grants.Has("SUPER") && !grants.Has(setsDefiners) && objects.Any(one =>
-            one.Sql.Contains(" DEFINER=", StringComparison.Ordinal)
-            && !one.Sql.Contains(own, StringComparison.Ordinal)))
-        {
-            missing.Add("Objects belong to accounts other than the task's. Run on the target: GRANT "
-                + $"{setsDefiners} ON *.* TO {account}; or add --own-definer.");
-        }
-
-        if (!target.Profile.IsMariaDb && target.Profile.Version >= new Version(8, 0, 16) && !grants.Has("SYSTEM_USER")
-            && await HasSystemDefinerAsync(target, objects, stop).ConfigureAwait(false))
-        {
-            missing.Add($"Objects belong to a system account. Run on the target: GRANT SYSTEM_USER ON *.* TO {account}"
-                + "; or add --own-definer.");
-        }
-
         if (target.Traits.RestrictsFunctionCreators && !grants.Has("SUPER")
-            && objects.Any(one => one.Kind is ObjectKind.Trigger or ObjectKind.Function))
+            && objects.Any(one => one.Kind is ObjectKind.Function))
         {
-            missing.Add("The target has a binlog, so only SUPER may create triggers and functions. "
-                + target.Traits.AdviseGlobal("log_bin_trust_function_creators", "1"));
+            missing.Add(AdviseOnCreators(target));
         }
 
         return [.. missing];
     }
 
-    public static string ReadOnlyPrivilege(ComparedServer source) =>
-        source.Profile.IsAtLeast(new Version(8, 0), new Version(10, 11))
-            ? source.Profile.IsMariaDb ? "READ_ONLY ADMIN" : "SYSTEM_VARIABLES_ADMIN"
-            : "SUPER";
-
-    public static async Task<bool> MaySetReadOnlyAsync(ComparedServer source, CancellationToken stop)
-    {
-        Grants grants = await source.GrantsAsync(stop).ConfigureAwait(false);
-        return grants.Has("SUPER") || grants.Has(ReadOnlyPrivilege(source));
-    }
+    public static string AdviseOnCreators(ComparedServer target) =>
+        "The target has a binlog, so only SUPER may create triggers and functions. "
+        + target.Traits.AdviseGlobal("log_bin_trust_function_creators", "1");
 
     /// <summary>Without the grant tables, only root is known to be one.</summary>
     public static async Task<bool> HasSystemDefinerAsync(
@@ -94,8 +62,6 @@ internal static class ObjectPrivileges
         ObjectKind.Database => "CREATE",
         ObjectKind.View => "CREATE VIEW",
         ObjectKind.Function or ObjectKind.Procedure => "CREATE ROUTINE",
-        ObjectKind.Event => "EVENT",
-        ObjectKind.Trigger => "TRIGGER",
         ObjectKind.ForeignKey when !isMariaDb => "REFERENCES",
         _ => "ALTER",
     };

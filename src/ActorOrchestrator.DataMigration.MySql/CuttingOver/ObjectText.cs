@@ -81,6 +81,67 @@ internal static class ObjectText
         return $"ALTER{createEvent[start..reader.Any().End]} {name} ENABLE";
     }
 
+    /// <summary>The account in the head of a CREATE statement, as it is written there; null if there is none.</summary>
+    public static string? DefinerOf(ObjectKind kind, ProgramText text)
+    {
+        var reader = new DdlReader(text.Sql, text.Modes);
+        while (!reader.IsAtEnd && !reader.Is(kind.ToString().ToUpperInvariant()))
+        {
+            if (reader.Take("DEFINER", "="))
+            {
+                // A role has no host.
+                int mark = reader.Mark;
+                _ = reader.Any();
+                if (reader.Take("@"))
+                {
+                    _ = reader.Any();
+                }
+
+                return reader.Since(mark);
+            }
+
+            _ = reader.Any();
+        }
+
+        return null;
+    }
+
+    /// <summary>A statement that a server checks like the CREATE of a trigger or an event, and then refuses: the
+    /// trigger gets a table that does not exist, and the event is altered under a name that does not exist.</summary>
+    /// <param name="kind">Trigger or event.</param>
+    /// <param name="text">The CREATE statement. Its definer is left out.</param>
+    /// <param name="absent">In the schema of the object.</param>
+    public static string Doomed(ObjectKind kind, ProgramText text, TableName absent)
+    {
+        var reader = new DdlReader(text.Sql, text.Modes);
+        while (!reader.IsAtEnd && !reader.Take(kind.ToString().ToUpperInvariant()))
+        {
+            _ = reader.Any();
+        }
+
+        _ = reader.Take("IF", "NOT", "EXISTS");
+        int nameEnd = SkipName(reader);
+        if (kind is ObjectKind.Event)
+        {
+            return $"ALTER EVENT {absent} {text.Sql[nameEnd..]}";
+        }
+
+        int timingEnd = nameEnd;
+        while (!reader.IsAtEnd && !reader.Take("ON"))
+        {
+            timingEnd = reader.Any().End;
+        }
+
+        return $"CREATE TRIGGER {absent} {text.Sql[nameEnd..timingEnd]} ON {absent} {text.Sql[SkipName(reader)..]}";
+    }
+
+    /// <returns>Where the name ends.</returns>
+    private static int SkipName(DdlReader reader)
+    {
+        Token first = reader.Any();
+        return reader.Take(".") ? reader.Any().End : first.End;
+    }
+
     private static bool SkipStatus(DdlReader reader) => reader.Take("DISABLE", "ON", "SLAVE")
         || reader.Take("DISABLE", "ON", "REPLICA") || reader.Take("DISABLE") || reader.Take("ENABLE");
 

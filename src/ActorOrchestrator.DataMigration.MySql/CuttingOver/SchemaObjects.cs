@@ -75,8 +75,11 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
 
         IEnumerable<string> routed = schemas.Select(schema => schema.Target).Distinct(StringComparer.Ordinal);
         List<StoredProgram> there = await StoredPrograms.ListAsync(servers.Target, routed, stop).ConfigureAwait(false);
+
+        // A namesake in the target proves nothing about an object that cannot be compared.
+        _ = there.RemoveAll(one => one.Kind is ObjectKind.Unknown);
         ImmutableArray<MovedProgram> moved =
-            [.. programs.GroupBy(one => (one.Object.Kind, one.Object.Name)).Select(Merged)];
+            [.. programs.GroupBy(one => (one.Object.Kind, one.Object.Type, one.Object.Name)).Select(Merged)];
         missing.AddRange(moved.Select(one => one.Object).Where(one => !there.Exists(own => own.IsCounterpartOf(one))));
         var differences = new ObjectDifferences(servers, record?.EquivalentObjects ?? []);
         foreach (StoredProgram own in there)
@@ -172,7 +175,9 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         List<MovedProgram> found = [];
         foreach (StoredProgram one in all.Where(one => IsMoved(source, one)))
         {
-            ProgramText? text = await StoredPrograms.ShowAsync(source.Server, one, stop).ConfigureAwait(false);
+            ProgramText? text = one.Kind is ObjectKind.Unknown
+                ? null
+                : await StoredPrograms.ShowAsync(source.Server, one, stop).ConfigureAwait(false);
             found.Add(new MovedProgram(Routed(one, text), source, one.Name, text));
         }
 
@@ -181,6 +186,16 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         MissingObject Routed(StoredProgram one, ProgramText? text)
         {
             var missing = new MissingObject(one.Kind, one.Name with { Schema = routes.SchemaOf(one.Name.Schema) }, "");
+            if (one.Kind is ObjectKind.Unknown)
+            {
+                return missing with
+                {
+                    Type = one.Type,
+                    Problem = "The cutover neither creates nor compares this kind. Make sure that the target has "
+                        + $"what SHOW CREATE {one.Type} {one.Name} prints on the {source.Server.Name}.",
+                };
+            }
+
             if (text is null)
             {
                 return missing with { Problem = $"The account may not read it on the {source.Server.Name}." };

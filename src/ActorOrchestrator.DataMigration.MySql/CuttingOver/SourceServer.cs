@@ -112,25 +112,13 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
         return sentences;
     }
 
-    /// <summary>Those that are connected come first.</summary>
     private async Task<string[]> PrivilegedAccountsAsync(CancellationToken stop)
     {
         List<string[]> grantees = await Connection.QueryAsync(
             "SELECT DISTINCT GRANTEE FROM information_schema.USER_PRIVILEGES WHERE PRIVILEGE_TYPE IN "
             + $"({string.Join(',', ReadOnlyOverrides.Select(Quoted.Text))}) ORDER BY 1",
             stop).ConfigureAwait(false);
-        List<string[]> sessions = await Connection.QueryAsync(
-            "SELECT DISTINCT USER FROM information_schema.PROCESSLIST "
-            + "WHERE ID<>CONNECTION_ID() AND COMMAND NOT LIKE 'Binlog Dump%'",
-            stop).ConfigureAwait(false);
-        return
-        [
-            .. from account in grantees.Select(row => row[0])
-               where !account.StartsWith("'mysql.", StringComparison.Ordinal)
-               let isConnected = sessions.Exists(row => account.StartsWith($"'{row[0]}'@", StringComparison.Ordinal))
-               orderby !isConnected
-               select isConnected ? $"{account} (connected)" : account,
-        ];
+        return [.. grantees.Select(row => row[0]).Where(one => !one.StartsWith("'mysql.", StringComparison.Ordinal))];
     }
 }
 

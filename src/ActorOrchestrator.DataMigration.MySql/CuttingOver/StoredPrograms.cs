@@ -13,16 +13,18 @@ internal static class StoredPrograms
         string among = $"IN ({string.Join(',', schemas.Append("").Select(Quoted.Text))})";
         List<string[]> rows = await server.QueryAsync(
             "SELECT TABLE_TYPE,TABLE_SCHEMA,TABLE_NAME,'' FROM information_schema.TABLES "
-            + $"WHERE TABLE_TYPE IN ('VIEW','SEQUENCE') AND TABLE_SCHEMA {among} ORDER BY 2,3;"
+            + "WHERE TABLE_TYPE NOT IN ('BASE TABLE','SYSTEM VERSIONED','TEMPORARY') "
+            + $"AND TABLE_SCHEMA {among} ORDER BY 2,3;"
             + "SELECT ROUTINE_TYPE,ROUTINE_SCHEMA,ROUTINE_NAME,'' FROM information_schema.ROUTINES "
-            + $"WHERE ROUTINE_TYPE IN ('FUNCTION','PROCEDURE') AND ROUTINE_SCHEMA {among} ORDER BY 2,3;"
+            + $"WHERE ROUTINE_SCHEMA {among} ORDER BY 2,3,1;"
             + "SELECT 'EVENT',EVENT_SCHEMA,EVENT_NAME,'' FROM information_schema.EVENTS "
             + $"WHERE EVENT_SCHEMA {among} ORDER BY 2,3;"
             + "SELECT 'TRIGGER',TRIGGER_SCHEMA,TRIGGER_NAME,EVENT_OBJECT_TABLE FROM information_schema.TRIGGERS "
             + $"WHERE TRIGGER_SCHEMA {among} ORDER BY 2,4,ACTION_ORDER",
             stop).ConfigureAwait(false);
-        return rows.ConvertAll(row => new StoredProgram(
-            Enum.Parse<ObjectKind>(row[0], ignoreCase: true), new TableName(row[1], row[2]), row[3]));
+        return rows.ConvertAll(row => Enum.TryParse(row[0], ignoreCase: true, out ObjectKind kind)
+            ? new StoredProgram(kind, new TableName(row[1], row[2]), row[3])
+            : new StoredProgram(ObjectKind.Unknown, new TableName(row[1], row[2]), "") { Type = row[0] });
     }
 
     /// <summary>A server does not list what an account may not see.</summary>
@@ -76,6 +78,9 @@ internal static class StoredPrograms
 /// <param name="Table">That of a trigger; empty for all others.</param>
 internal sealed record StoredProgram(ObjectKind Kind, TableName Name, string Table)
 {
+    /// <inheritdoc cref="MissingObject.Type"/>
+    public string Type { get; init; } = "";
+
     public bool IsCounterpartOf(MissingObject other) =>
         Kind == other.Kind && $"{Name}".Equals($"{other.Name}", StringComparison.OrdinalIgnoreCase);
 }

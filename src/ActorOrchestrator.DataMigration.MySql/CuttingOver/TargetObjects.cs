@@ -78,6 +78,26 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
         return StepOutcome.Done;
     }
 
+    /// <summary>Why the objects that were last found cannot be created as they are, as sentences.</summary>
+    public async Task<ImmutableArray<string>> RehearseAsync(SourceTopology topology, CancellationToken stop)
+    {
+        if (cutover.SkipObjects)
+        {
+            return [];
+        }
+
+        ComparedServer target = task.Servers.Target;
+        SchemaObjects objects = _found ?? await FindAsync(stop).ConfigureAwait(false);
+        MissingObject[] creatable = [.. objects.Missing.Where(missing => missing.Problem is null)];
+        List<string> obstacles =
+        [
+            .. await ObjectPrivileges.MissingAsync(target, creatable, stop).ConfigureAwait(false),
+            .. await Rehearsal.TryObjectsAsync(target, objects, stop).ConfigureAwait(false),
+            .. await new EventZones(task, topology).FindShiftsAsync(objects, stop).ConfigureAwait(false),
+        ];
+        return [.. obstacles.Distinct(StringComparer.Ordinal)];
+    }
+
     /// <summary>Foresees what <see cref="EnableEventsAsync"/> will find.</summary>
     public async Task<EventFacts> CheckEventsAsync(SourceTopology topology, CancellationToken stop)
     {

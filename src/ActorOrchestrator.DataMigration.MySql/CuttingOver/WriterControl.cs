@@ -26,9 +26,10 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             bool isSet = await WillSetAsync(server, access, stop).ConfigureAwait(false);
             if (isSet || (access is WriteAccess.All && !cutover.SourcesClosed))
             {
-                bool lacksPrivilege = cutover.SetReadOnly && !isSet;
-                writable.Add(new WritableSource(
-                    server.Name, lacksPrivilege ? ObjectPrivileges.ReadOnlyPrivilege(server.Connection) : null));
+                string? missing = cutover.SetReadOnly && !isSet
+                    ? await Rehearsal.TryReadOnlyAsync(server.Connection, stop).ConfigureAwait(false)
+                    : null;
+                writable.Add(new WritableSource(server.Name, missing));
             }
         }
 
@@ -62,6 +63,35 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             {
                 sentences.AddRange(await server.DescribePrivilegedWritersAsync(stop).ConfigureAwait(false));
             }
+        }
+
+        return [.. sentences];
+    }
+
+    /// <summary>The connections that can write after the servers are closed, as sentences.</summary>
+    public async Task<ImmutableArray<string>> FindConnectedWritersAsync(CancellationToken stop)
+    {
+        List<string> sentences = [];
+        foreach (SourceServer server in cutover.SourcesClosed ? [] : topology.Servers)
+        {
+            // An operator who closes a server is asked for the strictest setting, and is checked again afterwards.
+            WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
+            bool willClose =
+                access is WriteAccess.All || await WillSetAsync(server, access, stop).ConfigureAwait(false);
+            if ((willClose ? Strictest(server) : access) is WriteAccess.None)
+            {
+                continue;
+            }
+
+            string[] ownUsers = [.. task.Servers.Sources.Select(source => source.Config.From.Server!.User)];
+            if (server.IsTarget)
+            {
+                ownUsers = [.. ownUsers, task.Servers.Sources[0].Config.To.Server!.User];
+            }
+
+            bool isWritten = server.IsTarget || task.Record.Cutover is { StartsRollback: true };
+            sentences.AddRange(await new PrivilegedConnections(server, ownUsers, isWritten)
+                .DescribeAsync(task.Time, stop).ConfigureAwait(false));
         }
 
         return [.. sentences];
@@ -167,7 +197,7 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
 
     private async Task<bool> WillSetAsync(SourceServer server, WriteAccess access, CancellationToken stop) =>
         cutover.SetReadOnly && access < Strictest(server)
-        && await ObjectPrivileges.MaySetReadOnlyAsync(server.Connection, stop).ConfigureAwait(false);
+        && await Rehearsal.TryReadOnlyAsync(server.Connection, stop).ConfigureAwait(false) is null;
 
     private async Task<string?> TryCloseAsync(CancellationToken stop)
     {

@@ -30,9 +30,9 @@ public sealed class CutoverPlanTests
         Assert.Equal("", refusals);
         Assert.Equal(
             [
-                CatchUp, CompareAll, CompareChanges, CreateHarmlessObjects, CompareChanges, CloseSources, FinalCatchUp,
-                FinalCompare, CheckForLateWrites, CreateRemainingObjects, CheckForWritesAfterTriggers, RecordPosition,
-                PrepareRollback, MarkTarget, EnableEvents, PauseTask, WatchSources, StopTask,
+                CatchUp, CompareAll, CompareChanges, CreateHarmlessObjects, Rehearse, CompareChanges, CloseSources,
+                FinalCatchUp, FinalCompare, CheckForLateWrites, CreateRemainingObjects, CheckForWritesAfterTriggers,
+                RecordPosition, PrepareRollback, MarkTarget, EnableEvents, PauseTask, WatchSources, StopTask,
             ],
             executed);
     }
@@ -159,7 +159,7 @@ public sealed class CutoverPlanTests
     [Fact]
     public void A_missing_privilege_in_the_target_is_refused_unless_objects_are_skipped()
     {
-        CutoverFacts facts = Healthy with { MissingPrivileges = ["Grant EVENT."] };
+        CutoverFacts facts = Healthy with { ObjectObstacles = ["Grant EVENT."] };
 
         AssertRefused(Run(facts, new(AllowIncomplete: true)), after: null, "Grant EVENT.");
         Assert.Equal("", Run(facts, new(SkipObjects: true)).Refusals);

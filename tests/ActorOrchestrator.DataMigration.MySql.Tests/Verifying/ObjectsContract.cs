@@ -56,13 +56,15 @@ public sealed class ObjectsContract(SourceServers servers)
         await using TaskServers before = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
         SchemaObjects found = await SchemaObjects.FindAsync(before, keepsDefiners: true, default);
 
-        foreach (string advice in await ObjectPrivileges.MissingAsync(before.Target, found.Missing, default))
+        foreach (string advice in (await ObjectPrivileges.MissingAsync(before.Target, found.Missing, default))
+            .Concat(await Rehearsal.TryObjectsAsync(before.Target, found, default)))
         {
             await subtask.Target.ExecuteAsync(advice.Split(": ")[1].Split(';')[0]);
         }
 
         await using TaskServers after = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
         Assert.Empty(await ObjectPrivileges.MissingAsync(after.Target, found.Missing, default));
+        Assert.Empty(await Rehearsal.TryObjectsAsync(after.Target, found, default));
         Assert.Equal(2, found.Missing.Length);
         foreach (MissingObject one in found.Missing)
         {

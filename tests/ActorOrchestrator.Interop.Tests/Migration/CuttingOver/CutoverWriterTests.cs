@@ -79,26 +79,51 @@ public sealed class CutoverWriterTests
     }
 
     [Fact]
-    public async Task An_open_transaction_of_a_privileged_account_is_waited_for_and_the_account_is_named()
+    public async Task A_connection_that_can_write_through_read_only_refuses_the_cutover()
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
         await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
-        await source.ExecuteAsync($"{Schema}; CREATE USER webshop IDENTIFIED BY 'x'; GRANT ALL ON *.* TO webshop");
+        await source.ExecuteAsync($"""
+            {Schema}; CREATE USER webshop IDENTIFIED BY '{source.Password}', plain IDENTIFIED BY '{source.Password}';
+            CREATE ROLE staff, boss; GRANT ALL ON *.* TO boss; GRANT boss TO staff; GRANT staff TO webshop;
+            GRANT ALL ON shop.* TO webshop, plain
+            """);
         await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
-        var login = new MySqlConnectionStringBuilder(source.ConnectionString) { UserID = "webshop", Password = "x" };
-        await using var application = new MySqlConnection(login.ConnectionString);
-        await application.OpenAsync();
-        AtStep.Execute(application, "BEGIN; INSERT shop.orders VALUES (2)");
+        await using MySqlConnection plain = Connect("plain");
+        await using MySqlConnection sharing = Connect(source.User);
+        await using MySqlConnection application = Connect("webshop");
+        await plain.OpenAsync();
+        await sharing.OpenAsync();
+        var cutover = new TaskCutover(migration.Client, "shop") { SetReadOnly = true };
+        Assert.StartsWith("The user root ", await RefusalAsync(cutover.PlanAsync()), StringComparison.Ordinal);
+        await sharing.CloseAsync();
+
+        // One that comes during the comparison is found before the outage, and a later one before the mark.
+        foreach ((string step, string readOnly) in new[] { ("1.", "0"), ("3.", "1") })
+        {
+            await application.CloseAsync();
+            var connect = new AtStep(step, application.Open);
+            cutover = new TaskCutover(migration.Client, "shop") { SetReadOnly = true, Progress = connect };
+            Assert.StartsWith("The user webshop ", await RefusalAsync(cutover.RunAsync()), StringComparison.Ordinal);
+            Assert.Equal(readOnly, await source.ScalarAsync(ReadOnly));
+        }
+
+        // The operator's word lifts the refusal, but an open transaction is still waited for.
+        AtStep.Execute(application, "SET ROLE staff; BEGIN; INSERT shop.orders VALUES (2)");
         var commit = new AtStep("Waiting for an open transaction", () => AtStep.Execute(application, "COMMIT"));
-        var cutover = new TaskCutover(migration.Client, "shop") { SetReadOnly = true, Progress = commit };
-
-        ImmutableArray<string> plan = await cutover.PlanAsync();
-        CutoverReport report = await cutover.RunAsync();
-
+        await new TaskCutover(migration.Client, "shop") { SourcesClosed = true, Progress = commit }.RunAsync();
         Assert.Equal("1,2", await target.ScalarAsync(Orders));
-        Assert.All(
-            [plan, report.Warnings],
-            lines => Assert.Contains("'webshop'@'%' (connected)", string.Concat(lines), StringComparison.Ordinal));
+
+        MySqlConnection Connect(string user) => new(
+            new MySqlConnectionStringBuilder(source.ConnectionString) { UserID = user, Database = "shop" }
+                .ConnectionString);
+
+        static async Task<string> RefusalAsync(Task run)
+        {
+            ImmutableArray<string> details = (await Assert.ThrowsAsync<MigrationException>(() => run)).Details;
+            Assert.Contains("--sources-closed", Assert.Single(details.Skip(1)), StringComparison.Ordinal);
+            return details[0];
+        }
     }
 
     [Fact]

@@ -21,7 +21,9 @@ internal sealed class OrderWriter(LocalServer server, string user, ConcurrentBag
     /// <returns>False if the server has refused it.</returns>
     public async Task<bool> TryOrderAsync(TimeSpan open = default)
     {
-        var login = new MySqlConnectionStringBuilder(server.ConnectionString) { UserID = user, Pooling = true };
+        // An idle connection of the privileged account would refuse every cutover.
+        var login =
+            new MySqlConnectionStringBuilder(server.ConnectionString) { UserID = user, Pooling = user is not "boss" };
         await using var connection = new MySqlConnection(login.ConnectionString);
         await connection.OpenAsync();
         try
