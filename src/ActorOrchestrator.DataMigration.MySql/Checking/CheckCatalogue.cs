@@ -81,8 +81,8 @@ internal static class CheckCatalogue
             "AO-CHK-4814",
             "Keys of merged tables can collide.",
             "Each shard generates its AUTO_INCREMENT values independently, or all shards have the same rows.",
-            "Give each shard its own range, or set extract-source or extract-table in the route. Exclude a table that "
-                + "is the same on all shards on all sources but one."),
+            "Give each shard its own range, or set the extract field that the message names in the route. Exclude a "
+                + "table that is the same on all shards on all sources but one."),
         new(
             "AO-CHK-4815",
             "An online schema change is in progress.",
@@ -126,8 +126,9 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4830",
             "A rule of a task has no effect.",
-            "It matches no table of the sources that use it, or another rule takes precedence.",
-            "Correct its names. A rule for tables that will be created later can stay."),
+            "It matches no table of its sources, or another rule takes precedence. An exclusion or an event filter "
+                + "that is overridden, or names something that does not exist, is an error.",
+            "Correct its names. For tables that will be created later, use a wildcard."),
         new(
             "AO-CHK-4831",
             "A target table has a trigger, or may have one.",

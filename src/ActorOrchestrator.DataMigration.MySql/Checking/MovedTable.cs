@@ -19,5 +19,22 @@ internal sealed record MovedTable(string Source, TableName Name, TableName Targe
     /// <summary>Whether it has CHECK constraints, which the cutover creates.</summary>
     public bool HasChecks { get; init; }
 
+    /// <summary>The fields of a route that tell these shards apart, such as <c>extract-schema</c>.</summary>
+    public static string ExtractFieldsFor(IReadOnlyCollection<MovedTable> shards)
+    {
+        (string Field, int Values)[] fields =
+        [
+            ("extract-source", CountOf(shard => shard.Source)),
+            ("extract-schema", CountOf(shard => shard.Name.Schema)),
+            ("extract-table", CountOf(shard => shard.Name.Table)),
+        ];
+        string[] sufficient = [.. fields.Where(one => one.Values == shards.Count).Select(one => one.Field)];
+        return sufficient is []
+            ? string.Join(" and ", fields.Where(one => one.Values > 1).Select(one => one.Field))
+            : string.Join(" or ", sufficient);
+
+        int CountOf(Func<MovedTable, string> part) => shards.Select(part).Distinct(StringComparer.Ordinal).Count();
+    }
+
     public override string ToString() => $"{Name} of {Source}";
 }

@@ -1,7 +1,11 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.Workers.Running;
+using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
@@ -66,7 +70,9 @@ public sealed class MySqlCheck
 
         try
         {
-            if (report.Findings.IsEmpty && !ignored.Contains(CheckItems.Everything))
+            // A stored task may have a rule that is refused today, and its tables can still be listed.
+            if (report.Findings.All(one => one.Code is WithholdingRules.Code)
+                && !ignored.Contains(CheckItems.Everything))
             {
                 SubtaskConfig[] subtasks =
                 [
@@ -100,18 +106,20 @@ public sealed class MySqlCheck
             await new BinlogCheck(server, subtask, report).RunAsync(tables, isNew, stop).ConfigureAwait(false);
         }
 
-        var router = TableRouter.Of(subtask);
-        if (subtask.Mode is not TaskMode.Dump
-            && string.Equals(subtask.From.Server?.Address, subtask.To.Server?.Address, StringComparison.Ordinal)
-            && tables.Find(table => router.Route(table.Target) is not null) is { } loop)
-        {
-            report.Error(
-                "AO-CHK-4820", "",
-                $"{server.Name} is also the target, and the task would read its own writes to {loop.Target}. Correct "
-                + "target-database, or route to a schema that block-allow-list leaves out.");
-        }
-
         return tables;
+    }
+
+    private static async Task<bool> IsTargetAsync(CheckedServer source, CheckedServer target, CancellationToken stop)
+    {
+        try
+        {
+            return await OwnWrites.IsOneServerAsync(target.QueryAsync, source.QueryAsync, stop).ConfigureAwait(false);
+        }
+        catch (MySqlException refusal) when (ServerErrors.IsRefusal(refusal))
+        {
+            // FeatureCheck reports a target that has no named locks, and no worker can write there.
+            return false;
+        }
     }
 
     private void CheckAdded(CheckReport report)
@@ -140,7 +148,7 @@ public sealed class MySqlCheck
 
         if (tables is null)
         {
-            await SourcesAsync(RemoveMeta ? [] : [.. Running]).ConfigureAwait(false);
+            await SourcesAsync(RemoveMeta ? [] : [.. Running], target: null).ConfigureAwait(false);
         }
 
         async Task WithTargetAsync(CheckedServer server)
@@ -158,7 +166,7 @@ public sealed class MySqlCheck
             IEnumerable<SubtaskConfig> restarted =
                 subtasks.Where(one => started.Contains(one.Source) && !Running.Any(one.Source.Is));
             await restart.ReadTargetAsync(server, restarted, stop).ConfigureAwait(false);
-            tables = await SourcesAsync(started).ConfigureAwait(false);
+            tables = await SourcesAsync(started, server).ConfigureAwait(false);
             List<MovedTable> written = task.TaskMode is TaskMode.Dump ? [] : tables;
             target.CheckAccess(written, started.Count is 0);
             MovedTable[] missing =
@@ -172,9 +180,10 @@ public sealed class MySqlCheck
                 .ConfigureAwait(false);
         }
 
-        async Task<List<MovedTable>> SourcesAsync(HashSet<string> started)
+        async Task<List<MovedTable>> SourcesAsync(HashSet<string> started, CheckedServer? target)
         {
             var all = new List<MovedTable>();
+            List<SubtaskConfig> onTarget = [];
             foreach (SubtaskConfig one in subtasks.Where(one => Only.IsEmpty || Only.Any(one.Source.Is)))
             {
                 if (one.From.Server is { } source)
@@ -187,9 +196,20 @@ public sealed class MySqlCheck
                             await restart.CheckSourceAsync(server, one, stop).ConfigureAwait(false);
                             all.AddRange(
                                 await CheckSourceAsync(server, one, isNew, report, stop).ConfigureAwait(false));
+                            if (target is not null && OwnWrites.CanLoop(one)
+                                && await IsTargetAsync(server, target, stop).ConfigureAwait(false))
+                            {
+                                onTarget.Add(one);
+                            }
                         },
                         stop).ConfigureAwait(false);
                 }
+            }
+
+            foreach (string loop in onTarget
+                .Select(one => OwnWrites.FindLoop(one, all.Select(table => table.Target))).OfType<string>())
+            {
+                report.Error(OwnWrites.Code, "", loop);
             }
 
             // Shards of a running task differ for as long as a DDL waits.

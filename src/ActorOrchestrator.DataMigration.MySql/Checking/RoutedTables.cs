@@ -16,6 +16,9 @@ internal sealed class RoutedTables(SubtaskConfig config, ImmutableArray<TableNam
     /// <summary>The schemas that have views or routines, as names without a table.</summary>
     public ImmutableArray<TableName> SchemasWithObjects { get; init; } = [];
 
+    /// <summary>What else a rule can name: views, sequences, and all schemas, as names without a table.</summary>
+    public ImmutableArray<TableName> OtherNames { get; init; } = [];
+
     public IEnumerable<TableName> Moved => all.Where(name => TargetOf(name) is not null);
 
     /// <returns>Null if it is not moved. A source that is a target itself has checkpoints, which never are.</returns>

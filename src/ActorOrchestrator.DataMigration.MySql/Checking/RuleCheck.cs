@@ -2,8 +2,8 @@ using ActorOrchestrator.DataMigration.Configuration;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
-/// <summary>Finds the rules of a task that match nothing: a misspelt exclusion moves the table that was to stay. Pure.
-/// </summary>
+/// <summary>Finds the rules of a task that match nothing: a misspelt exclusion moves the table that was to stay, so it
+/// is an error. Pure.</summary>
 /// <remarks>Shards share their rules, and each has only some of the tables. So a rule is judged by all sources that use
 /// it, and not at all if the tables of one of them are unknown.</remarks>
 /// <param name="task">Without errors.</param>
@@ -25,7 +25,11 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
         foreach ((string name, EventFilter rule) in task.Filters)
         {
-            CheckMoved($"filters.{name}", rule.SchemaPattern, rule.TablePattern, Using(name, one => one.FilterRules));
+            RoutedTables[] users = Using(name, one => one.FilterRules);
+            if (CheckNames($"filters.{name}", rule.SchemaPattern, rule.TablePattern, users))
+            {
+                CheckMoved($"filters.{name}", rule.SchemaPattern, rule.TablePattern, users);
+            }
         }
 
         foreach ((string name, ExpressionFilter rule) in task.ExpressionFilter)
@@ -42,7 +46,10 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
             {
                 // They serve all tasks of the source, so any of its tables will do.
                 string path = $"filters[{at}] of source {instance.SourceId}";
-                CheckAny(path, rule.SchemaPattern, rule.TablePattern, [source]);
+                if (CheckNames(path, rule.SchemaPattern, rule.TablePattern, [source]))
+                {
+                    CheckAny(path, rule.SchemaPattern, rule.TablePattern, [source]);
+                }
             }
         }
     }
@@ -58,6 +65,11 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
     private static IEnumerable<TableName> MovedOf(RoutedTables user) =>
         user.Moved.Concat(user.SchemasWithObjects.Where(schema => user.TargetOf(schema) is not null));
+
+    private static IEnumerable<TableName> NamesOf(RoutedTables user) => user.All.Concat(user.OtherNames);
+
+    private static IEnumerable<TableName> ObjectsOf(RoutedTables user) =>
+        NamesOf(user).Where(name => name.Table is not "").Concat(user.SchemasWithObjects);
 
     private static string Shown(string schema, string table) => table is "" ? schema : $"{schema}.{table}";
 
@@ -80,7 +92,7 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
         foreach ((int at, string schema) in list.IgnoreDbs.Index())
         {
-            CheckAny($"{path}.ignore-dbs[{at}]", schema, "", users);
+            CheckExclusion($"{path}.ignore-dbs[{at}]", schema, "", users);
         }
 
         foreach ((int at, TableRule rule) in list.DoTables.Index())
@@ -90,20 +102,51 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
         foreach ((int at, TableRule rule) in list.IgnoreTables.Index())
         {
-            CheckAny($"{path}.ignore-tables[{at}]", rule.DbName, rule.TblName, users);
-            if (!list.DoTables.IsEmpty
-                && Matches(users, user => user.Moved, rule.DbName, rule.TblName).Take(1).ToArray() is [var moved])
-            {
-                Warn($"{path}.ignore-tables[{at}] does not exclude {moved}: do-tables has it, and takes precedence.");
-            }
+            CheckExclusion($"{path}.ignore-tables[{at}]", rule.DbName, rule.TblName, users);
         }
+    }
+
+    private void CheckExclusion(string path, string schema, string table, RoutedTables[] users)
+    {
+        if (Matches(users, user => user.Moved, schema, table).Take(1).ToArray() is [var moved])
+        {
+            string winner = table is "" ? "do-dbs" : "do-tables";
+            Error($"{path} does not exclude {moved}: {winner} has it, and takes precedence. Keep only one list.");
+        }
+        else if (CheckNames(path, schema, table, users))
+        {
+            CheckAny(path, schema, table, users);
+        }
+    }
+
+    /// <summary>Refuses a rule that withholds data if a name in it does not exist. A wildcard may match nothing.
+    /// </summary>
+    /// <returns>False if it is refused.</returns>
+    private bool CheckNames(string path, string schema, string table, RoutedTables[] users)
+    {
+        if (users is [] || NameRules.UnmigratedSchemas.Contains(schema))
+        {
+            return true;
+        }
+
+        bool isMisspelt = Matches(users, NamesOf, schema, "").Any()
+            ? table is not "" && new NamePattern(table).IsName && !Matches(users, NamesOf, schema, table).Any()
+            : new NamePattern(schema).IsName;
+        if (isMisspelt)
+        {
+            Error($"{path} ({Shown(schema, table)}) names nothing that the account can see, so it may withhold "
+                + "nothing. Correct or remove it. If the name is hidden from the account, or will be created later, "
+                + $"set {CheckItems.Field}: [{CheckItems.Rules}].");
+        }
+
+        return !isMisspelt;
     }
 
     private void CheckAny(string path, string schema, string table, RoutedTables[] users)
     {
         // DM's files often exclude system schemas, which an account need not see.
         if (users is not [] && !NameRules.UnmigratedSchemas.Contains(schema)
-            && !Matches(users, user => user.All.Concat(user.SchemasWithObjects), schema, table).Any())
+            && !Matches(users, ObjectsOf, schema, table).Any())
         {
             Warn($"{path} ({Shown(schema, table)}) matches no table that the account can see. Check its spelling.");
         }
@@ -116,6 +159,8 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
             Warn($"{path} ({Shown(schema, table)}) matches no table that the task moves. Check its spelling.");
         }
     }
+
+    private void Error(string message) => report.Error("AO-CHK-4830", CheckItems.Rules, message);
 
     private void Warn(string message) => report.Warn("AO-CHK-4830", CheckItems.Rules, message);
 }

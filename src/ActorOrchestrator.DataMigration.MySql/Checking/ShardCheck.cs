@@ -85,7 +85,7 @@ internal static class ShardCheck
                 "AO-CHK-4814", CheckItems.AutoIncrement,
                 $"{counting.Length} tables with an AUTO_INCREMENT key go to {first.Target}, where their numbers can "
                 + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or set "
-                + "extract-source or extract-table in their route.");
+                + $"{MovedTable.ExtractFieldsFor(counting)} in their route.");
         }
     }
 }

@@ -89,8 +89,8 @@ internal sealed class SharedTableCheck(SubtaskConfig[] subtasks, CheckReport rep
         report.Add(
             "AO-CHK-4814", stopsCopy, CheckItems.Shards,
             $"{shards.Length} tables with the same {rows} go to {shards[0].Target}, such as {shards[0]} and "
-            + $"{shards[1]}. {RowErrors.SharedTableAdvice} To keep the rows of each shard, set extract-source or "
-            + "extract-table in their route.");
+            + $"{shards[1]}. {RowErrors.SharedTableAdvice} To keep the rows of each shard, set "
+            + $"{MovedTable.ExtractFieldsFor(shards)} in their route.");
     }
 
     private sealed record Sample(string Rows, string Checksum);

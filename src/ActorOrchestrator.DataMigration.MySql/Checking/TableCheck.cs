@@ -32,8 +32,12 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         List<string[]>? schemas = await server.TryQueryAsync(
             "SELECT table_schema FROM information_schema.tables WHERE table_type = 'VIEW' UNION SELECT routine_schema "
             + "FROM information_schema.routines", stop).ConfigureAwait(false);
+        List<string[]> others = await server.QueryAsync(
+            "SELECT table_schema, table_name FROM information_schema.tables WHERE table_type IN ('VIEW', 'SEQUENCE') "
+            + "UNION SELECT schema_name, '' FROM information_schema.schemata", stop).ConfigureAwait(false);
         var source = new RoutedTables(config, [.. names])
         {
+            OtherNames = [.. others.Select(row => new TableName(row[0], row[1]))],
             SchemasWithObjects = [.. (schemas ?? []).Select(row => new TableName(row[0], ""))],
         };
         var keys = new KeyRules(config, source.TargetOf);

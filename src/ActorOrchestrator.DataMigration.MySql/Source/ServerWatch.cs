@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Sources;
 
@@ -11,6 +12,7 @@ internal sealed class ServerWatch : IAsyncDisposable
     private readonly SourceScope _scope;
     private ImmutableArray<SourceFinding> _reported;
     private object? _repeatable;
+    private bool _isTarget;
 
     private ServerWatch(SourceScope scope, SourceMonitor source) => (_scope, Source) = (scope, source);
 
@@ -36,6 +38,9 @@ internal sealed class ServerWatch : IAsyncDisposable
             }
 
             await watch.Source.CheckTablesAsync(stop).ConfigureAwait(false);
+            watch._isTarget = await OwnWrites.IsTargetAsync(scope.Config, watch.Source.Session.TextsAsync, stop)
+                .ConfigureAwait(false);
+            watch.ThrowIfLoop();
             watch.Report();
             return watch;
         }
@@ -56,6 +61,7 @@ internal sealed class ServerWatch : IAsyncDisposable
     public async Task CheckAsync(QueryEvent query, CancellationToken stop)
     {
         await Source.CheckTablesAsync(query, stop).ConfigureAwait(false);
+        ThrowIfLoop();
         Report();
     }
 
@@ -104,6 +110,14 @@ internal sealed class ServerWatch : IAsyncDisposable
         {
             // Its statement is still to be read.
             return null;
+        }
+    }
+
+    private void ThrowIfLoop()
+    {
+        if (_isTarget)
+        {
+            OwnWrites.ThrowIfLoop(_scope.Config, Source.State.Tables.Keys.Select(table => (TableName)table));
         }
     }
 

@@ -90,6 +90,11 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
         {
             connection = await Connections.OpenAsync(Server, stop).ConfigureAwait(false);
             await connection.RunAsync(Session, stop).ConfigureAwait(false);
+            if (await OwnWrites.IsTargetAsync(Config, connection.RunAsync, stop).ConfigureAwait(false))
+            {
+                await OwnWrites.ThrowIfLoopAsync(Config, connection.RunAsync, stop).ConfigureAwait(false);
+            }
+
             return Interlocked.Exchange(ref connection, null);
         }
         catch (MySqlException failure) when (connection is null)

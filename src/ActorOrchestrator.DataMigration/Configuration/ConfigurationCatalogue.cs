@@ -152,5 +152,10 @@ internal static class ConfigurationCatalogue
             "A password may not be the real one.",
             "It looks like one that dmctl has encrypted with another key, or masked in an export.",
             "Give DM's key with --secret-key-file, or the plaintext password with password-file."),
+        new(
+            "AO-CFG-4136",
+            "A rule of a task would move data that it is meant to withhold.",
+            "A list has no items, or do-dbs or do-tables overrides an exclusion.",
+            "Fill in or remove the empty list. Use either the do list or the ignore list for the same names."),
     ];
 }

@@ -165,6 +165,7 @@ internal static class TaskFile
             return new EventFilter("");
         }
 
+        WithholdingRules.RefuseBlankLists(fields, "events", "sql-pattern");
         string action = fields.Word("action", "AO-CFG-4110", "Ignore", "Do", "Error");
         var filter = new EventFilter(
             fields.Text("schema-pattern"), fields.Text("table-pattern"),
@@ -199,6 +200,7 @@ internal static class TaskFile
             return new BlockAllowList();
         }
 
+        WithholdingRules.RefuseBlankLists(fields, "do-dbs", "ignore-dbs", "do-tables", "ignore-tables");
         var list = new BlockAllowList
         {
             DoDbs = fields.Texts("do-dbs"),

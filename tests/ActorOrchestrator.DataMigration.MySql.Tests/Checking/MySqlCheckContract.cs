@@ -125,6 +125,15 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_target_that_is_the_source_under_another_name_is_refused()
+    {
+        _to = _from.Replace(servers.Source.Host, "localhost", StringComparison.Ordinal);
+
+        Assert.NotEqual(_from, _to, StringComparer.Ordinal);
+        await ExpectAsync("E4820");
+    }
+
+    [Fact]
     public async Task Wrong_servers_and_logins_are_found()
     {
         (string source, string target) = (_from, _to);

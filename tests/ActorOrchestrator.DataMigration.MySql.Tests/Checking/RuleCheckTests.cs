@@ -20,7 +20,6 @@ public sealed class RuleCheckTests
     [InlineData(List, "block-allow-list: { b: { do-tables: [{ db-name: crm, tbl-name: pay }] } }", "(crm.pay)")]
     [InlineData(List, "block-allow-list: { b: { ignore-tables: [{ db-name: shop, tbl-name: pays }] } }", "(shop.pays)")]
     [InlineData(List, $"block-allow-list: {{ b: {{ ignore-tables: [{Pay}] }} }}", null)]
-    [InlineData(List, $"block-allow-list: {{ b: {{ do-tables: [{Pay}], ignore-tables: [{Pay}] }} }}", "not exclude")]
     [InlineData("route-rules: [r]", "routes: { r: { schema-pattern: shops, target-schema: a } }", "routes.r (shops)")]
     [InlineData("route-rules: [r]", "routes: { r: { schema-pattern: SHOP, target-schema: a } }", null)]
     [InlineData(
@@ -39,6 +38,54 @@ public sealed class RuleCheckTests
 
         Assert.Equal(named is null ? 0 : 1, findings.Length);
         Assert.All(findings, one => Assert.Contains(named!, one.Message, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("ignore-dbs: [“crm”]", true)]
+    [InlineData("ignore-dbs: [crm, empty, 'tmp_*']", false)]
+    [InlineData("do-dbs: ['~.'], ignore-dbs: ['~^crm$']", true)]
+    [InlineData("ignore-tables: [{ db-name: shop, tbl-name: pays }]", true)]
+    [InlineData("ignore-tables: [{ db-name: shops, tbl-name: '*' }]", true)]
+    [InlineData("ignore-tables: [{ db-name: 's*', tbl-name: pays }]", true)]
+    [InlineData("ignore-tables: [{ db-name: shop, tbl-name: 'tmp_*' }, { db-name: 'x*', tbl-name: t }]", false)]
+    [InlineData("ignore-tables: [{ db-name: shop, tbl-name: a_view }]", false)]
+    [InlineData("do-tables: [{ db-name: '~s', tbl-name: '~.' }], ignore-tables: [{ db-name: ~s, tbl-name: ~y }]", true)]
+    public void An_exclusion_that_is_misspelt_or_overridden_is_an_error(string list, bool isError)
+    {
+        TaskConfig task = Read(List, $"block-allow-list: {{ b: {{ {list} }} }}");
+        RoutedTables east = Tables(task, 0, "shop.t", "shop.pay");
+        east = new RoutedTables(east.Config, east.All) { OtherNames = [new("empty", ""), new("shop", "a_view")] };
+
+        Assert.Equal(isError, Check(task, east, Tables(task, 1, "crm.t")).Any(one => one.IsError));
+    }
+
+    [Theory]
+    [InlineData("pays", true)]
+    [InlineData("'tmp_*'", false)]
+    public void An_event_filter_for_a_table_that_does_not_exist_is_an_error(string table, bool isError)
+    {
+        TaskConfig task = Read(
+            "filter-rules: [f]",
+            $"filters: {{ f: {{ schema-pattern: shop, table-pattern: {table}, events: [delete] }} }}");
+
+        Assert.Equal(isError, Assert.Single(Check(task, Tables(task, 0, "shop.pay"), Tables(task, 1))).IsError);
+    }
+
+    [Theory]
+    [InlineData("east a.t, east b.t", "extract-schema")]
+    [InlineData("east a.t1, east a.t2", "extract-table")]
+    [InlineData("east a.t, west b.t", "extract-source or extract-schema")]
+    [InlineData("east a.t, east b.t, west a.t", "extract-source and extract-schema")]
+    public void The_advised_columns_of_a_route_tell_its_shards_apart(string shards, string advice)
+    {
+        var schema = TableSchema.Parse("CREATE TABLE t (id INT)");
+        MovedTable[] tables =
+        [
+            .. shards.Split(", ").Select(shard => shard.Split(' '))
+                .Select(words => new MovedTable(words[0], TableName.Parse(words[1]), new("all", "t"), schema)),
+        ];
+
+        Assert.Equal(advice, MovedTable.ExtractFieldsFor(tables));
     }
 
     [Fact]

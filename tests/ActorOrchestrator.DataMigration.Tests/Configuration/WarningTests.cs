@@ -50,7 +50,6 @@ public sealed class WarningTests
     [InlineData("do-dbs: [~^db], do-tables: [{ db-name: 'x*', tbl-name: b }]", null)]
     [InlineData("do-tables: [{ db-name: db2, tbl-name: b }]", null)]
     [InlineData("do-dbs: [db1, MySQL]", "do-dbs[1] has no effect: schema MySQL is a system schema")]
-    [InlineData("do-dbs: ['db*'], ignore-dbs: [db1]", "ignore-dbs[0] has no effect: do-dbs has db*")]
     [InlineData("do-dbs: ['db*'], ignore-dbs: [other]", null)]
     public void A_rule_that_another_one_beats_is_named(string rules, string? warning)
     {

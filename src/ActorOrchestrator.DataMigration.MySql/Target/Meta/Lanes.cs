@@ -1,4 +1,6 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.MySql;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target.Meta;
@@ -23,6 +25,7 @@ internal sealed class Lanes(ConnectorContext context, DatabaseServer server, Che
         await ShrinkAsync(0).ConfigureAwait(false);
         TargetSession main = await TargetSession.OpenAsync(server, stop).ConfigureAwait(false);
         _sessions.Add(main);
+        await OwnWrites.CheckTargetAsync(context.Config, main, stop).ConfigureAwait(false);
         if (!await store.Tables.ExistAsync(main, stop).ConfigureAwait(false))
         {
             await store.Tables.CreateAsync(main, stop).ConfigureAwait(false);
@@ -44,6 +47,13 @@ internal sealed class Lanes(ConnectorContext context, DatabaseServer server, Che
             lock (_sessions)
             {
                 _sessions.Add(session);
+            }
+
+            // A lane that sees the lock of lane 0 leads to the server that has been checked.
+            if (OwnWrites.CanLoop(context.Config) && !session.Server.IsTiDb
+                && await session.NumberAsync($"SELECT IS_USED_LOCK({LockOf(0)})", stop).ConfigureAwait(false) is 0)
+            {
+                await OwnWrites.CheckTargetAsync(context.Config, session, stop).ConfigureAwait(false);
             }
         })).ConfigureAwait(false);
         for (int lane = first; lane < count; lane++)
@@ -68,8 +78,11 @@ internal sealed class Lanes(ConnectorContext context, DatabaseServer server, Che
 
     public ValueTask DisposeAsync() => ShrinkAsync(0);
 
-    private string LockOf(int lane) =>
-        $"'ao:{SqlText.Digest(context.MetaSchema, context.Task, context.Source)}:{lane}'";
+    /// <summary>The name of the lock that a connection holds, as an SQL literal.</summary>
+    public static string LockOf(SubtaskConfig config, int lane) =>
+        $"'ao:{SqlText.Digest(config.MetaSchema, config.Task, config.Source)}:{lane}'";
+
+    private string LockOf(int lane) => LockOf(context.Config, lane);
 
     private async Task SeizeAsync(TargetSession session, int lane, CancellationToken stop)
     {

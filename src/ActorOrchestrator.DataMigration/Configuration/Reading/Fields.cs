@@ -31,6 +31,9 @@ internal sealed class Fields
     /// <summary>Whether a field is there, and not taken yet.</summary>
     public bool Has(string name) => _left.ContainsKey(name);
 
+    /// <summary>Whether a field that is not taken yet has nothing after its colon.</summary>
+    public bool IsBlank(string name) => _left.GetValueOrDefault(name) is YamlScalar { IsPlain: true, Text: "" };
+
     /// <summary>Whether a field that is not taken yet is this word, in any case of letters.</summary>
     public bool Is(string name, string word) => _left.GetValueOrDefault(name) is YamlScalar scalar
         && word.Equals(scalar.Text, StringComparison.OrdinalIgnoreCase);

@@ -22,6 +22,9 @@ internal sealed partial class Findings(string file, string text = "")
 
     public bool Has(string path) => _errors.ContainsKey(path);
 
+    /// <summary>Whether a field, or something in it, has an error.</summary>
+    public bool HasWithin(string path) => _errors.Keys.SelectMany(Ancestry).Contains(path, StringComparer.Ordinal);
+
     /// <summary>Remembers where a field is.</summary>
     public void Note(string path, TextPlace place) => _places[path] = place;
 

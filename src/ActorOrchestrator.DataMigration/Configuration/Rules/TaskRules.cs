@@ -13,6 +13,7 @@ internal static class TaskRules
         CheckModes(task, findings);
         References.Check(task, findings);
         RouteRules.Check(task, findings);
+        WithholdingRules.Check(task, findings);
     }
 
     private static void CheckNames(TaskConfig task, Findings findings)

@@ -57,16 +57,6 @@ internal static class TaskWarnings
                     yield return $"{at} has no effect: do-dbs leaves schema {schema} out. Add it there, too.";
                 }
             }
-
-            foreach ((int index, string schema) in list.IgnoreDbs.Index())
-            {
-                var ignored = new NamePattern(schema, matching);
-                if (schemas.FirstOrDefault(wanted => ignored.CommonWith(wanted) is not null) is { } winner)
-                {
-                    yield return $"{path}.ignore-dbs[{index}] has no effect: do-dbs has {winner}, and takes "
-                        + "precedence.";
-                }
-            }
         }
     }
 

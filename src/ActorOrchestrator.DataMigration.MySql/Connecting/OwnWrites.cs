@@ -1,0 +1,130 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Checking;
+using ActorOrchestrator.DataMigration.MySql.Source;
+using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Servers;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Connecting;
+
+/// <summary>Keeps a task from writing to the tables that it reads, when its target is its source.</summary>
+/// <remarks>Addresses do not identify a server: it has aliases, and a name can move while a task runs. Nor do its
+/// variables, which the clones of a container share. But only the sessions of one server share their named locks.
+/// </remarks>
+internal static class OwnWrites
+{
+    public const string Code = "AO-CHK-4820";
+
+    /// <summary>Only the target takes a lock, since workers need locks there anyway, and a source may refuse them.
+    /// </summary>
+    public static async Task<bool> IsOneServerAsync(SqlQuery target, SqlQuery source, CancellationToken stop)
+    {
+        string name = $"'ao:{Guid.NewGuid():N}'";
+        await target($"SELECT GET_LOCK({name},0)", stop).ConfigureAwait(false);
+        bool isShared = await IsHeldAsync(source, name, stop).ConfigureAwait(false);
+        await target($"SELECT RELEASE_LOCK({name})", stop).ConfigureAwait(false);
+        return isShared;
+    }
+
+    /// <summary>For a source that is the target: why the task must not write there. Pure.</summary>
+    /// <param name="config">The subtask that reads that source.</param>
+    /// <param name="written">The task's tables in the target.</param>
+    /// <returns>Null if the subtask reads none of them.</returns>
+    public static string? FindLoop(SubtaskConfig config, IEnumerable<TableName> written)
+    {
+        var read = new RoutedTables(config, []);
+        string? loop = written.Where(table => read.TargetOf(table) is not null).Select(table => $" to {table}")
+            .FirstOrDefault();
+
+        // Without routes, each table that the source gets later is written to itself.
+        return loop is null && !config.Routes.IsEmpty
+            ? null
+            : $"Source {config.Source} is also the target, and the task would read its own writes{loop}. Correct "
+                + "target-database, or route to a schema that block-allow-list leaves out.";
+    }
+
+    /// <summary>For a source that is the target.</summary>
+    /// <param name="config">The subtask.</param>
+    /// <param name="tables">Of the source.</param>
+    /// <exception cref="RunnerException">The subtask would read its own writes.</exception>
+    public static void ThrowIfLoop(SubtaskConfig config, IEnumerable<TableName> tables)
+    {
+        var routed = new RoutedTables(config, [.. tables]);
+        if (FindLoop(config, routed.Moved.Select(table => routed.TargetOf(table)!.Value)) is { } loop)
+        {
+            throw new RunnerException(Code, $"{loop} Then run ao task resume {ShellWord.Of(config.Task)}.");
+        }
+    }
+
+    /// <summary>Checks a new connection to the target, before anything is written through it.</summary>
+    /// <exception cref="RunnerException">The subtask would read its own writes.</exception>
+    public static async Task CheckTargetAsync(SubtaskConfig config, TargetSession target, CancellationToken stop)
+    {
+        if (!CanLoop(config) || target.Server.IsTiDb)
+        {
+            return;
+        }
+
+        try
+        {
+            using MySqlConnection source = await Connections.OpenAsync(config.From.Server!, stop).ConfigureAwait(false);
+            if (await IsOneServerAsync(target.QueryAsync, source.RunAsync, stop).ConfigureAwait(false))
+            {
+                await ThrowIfLoopAsync(config, source.RunAsync, stop).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failure) when (failure is MySqlException
+            or BinlogException { Kind: BinlogErrorKind.LoginUnsupported })
+        {
+            // What was read is still written while the source is down. Its reader reports the failure, and asks
+            // IsTargetAsync when it connects again.
+            stop.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>The same as <see cref="ThrowIfLoop"/>, for the tables that the source has now.</summary>
+    public static async Task ThrowIfLoopAsync(SubtaskConfig config, SqlQuery source, CancellationToken stop)
+    {
+        const string Listing = "SELECT table_schema,table_name FROM information_schema.tables "
+            + "WHERE table_type IN ('BASE TABLE','SYSTEM VERSIONED')";
+        List<string[]> tables = await source(Listing, stop).ConfigureAwait(false);
+        ThrowIfLoop(config, tables.Select(row => new TableName(row[0], row[1])));
+    }
+
+    /// <summary>Whether a new connection to the source leads to the server that the subtask is writing to.</summary>
+    /// <remarks>A subtask that is not connected to its target runs <see cref="CheckTargetAsync"/> before it writes.
+    /// </remarks>
+    public static async Task<bool> IsTargetAsync(SubtaskConfig config, SqlQuery source, CancellationToken stop)
+    {
+        if (!CanLoop(config) || !await IsHeldAsync(source, Lanes.LockOf(config, 0), stop).ConfigureAwait(false))
+        {
+            return false;
+        }
+
+        // The holder can also be a task of the same name in another cluster, which fills this source.
+        TargetSession target = await TargetSession.OpenAsync(config.To.Server!, stop).ConfigureAwait(false);
+        await using (target.ConfigureAwait(false))
+        {
+            return await IsOneServerAsync(target.QueryAsync, source, stop).ConfigureAwait(false);
+        }
+    }
+
+    public static bool CanLoop(SubtaskConfig config) =>
+        config is { Mode: not TaskMode.Dump, From.Server: not null, To.Server: not null };
+
+    private static async Task<bool> IsHeldAsync(SqlQuery source, string name, CancellationToken stop)
+    {
+        try
+        {
+            return await source($"SELECT IS_USED_LOCK({name}) IS NOT NULL", stop).ConfigureAwait(false) is [["1"]];
+        }
+        catch (Exception failure) when (ServerErrors.IsRefusal(failure))
+        {
+            // A server without named locks cannot be the target.
+            return false;
+        }
+    }
+}
