@@ -202,7 +202,7 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
 
         // The target cannot repeat a cascade whose parent is not moved.
         await primary.ExecuteAsync($"""
-            CREATE DATABASE outside; CREATE TABLE outside.p (id INT PRIMARY KEY); INSERT outside.p VALUES (3);
+            CREATE DATABASE outside; CREATE TABLE outside.p (id INT PRIMARY KEY); INSERT outside.p VALUES (1), (3);
             ALTER TABLE {task.Name}.c ADD FOREIGN KEY (id) REFERENCES outside.p (id) ON DELETE CASCADE;
             DELETE FROM outside.p
             """);

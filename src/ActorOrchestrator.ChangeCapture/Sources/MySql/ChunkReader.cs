@@ -103,11 +103,47 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
             visible = await ListAsync().ConfigureAwait(false);
         }
 
+        visible = [.. visible, .. await UnlistedAsync(job, visible, stop).ConfigureAwait(false)];
         return new SnapshotPlan(
             job, visible.Where(context.Spec.Filter.Passes).Where(one => context.Spec.IsOutboxTable(one) == isBacklog));
 
         async Task<QualifiedName[]> ListAsync() =>
             [.. (await _server.TablesAsync(_ => true, stop).ConfigureAwait(false)).Select(one => one.Name)];
+    }
+
+    /// <summary>MariaDB does not list a table at the moment when an ALTER TABLE replaces it with its copy. The snapshot
+    /// that repairs one statement of a migration often begins during the next one, so it asks for its tables by name.
+    /// </summary>
+    private async Task<List<QualifiedName>> UnlistedAsync(
+        SnapshotJob job, QualifiedName[] listed, CancellationToken stop)
+    {
+        List<QualifiedName> found = [];
+        foreach (TableRule rule in job.Tables.Distinct(StringComparer.Ordinal).Select(TableRule.Parse)
+            .Where(rule => rule is { IsNot: false, IsOneTable: true } && !Array.Exists(listed, rule.Matches)))
+        {
+            var table = new QualifiedName(rule.Schema.Text, rule.Table.Text);
+            await _server.QueryAsync("START TRANSACTION READ ONLY", stop).ConfigureAwait(false);
+            try
+            {
+                // With its lock held, a table is listed. A view is not.
+                await _server.QueryAsync($"SELECT 1 FROM {table} LIMIT 0", stop).ConfigureAwait(false);
+                List<(QualifiedName Name, bool)> held =
+                    await _server.TablesAsync(_ => true, stop, table).ConfigureAwait(false);
+                found.AddRange(held.Select(one => one.Name));
+            }
+            catch (BinlogException refused) when (refused.ServerError is not 0)
+            {
+                // Only a table that exists can be locked. One that is missing or denied has no rows to send now.
+                if (SqlSession.IsLocked(refused))
+                {
+                    found.Add(table);
+                }
+            }
+
+            await _server.QueryAsync("ROLLBACK", stop).ConfigureAwait(false);
+        }
+
+        return found;
     }
 
     /// <returns>Null while the only job still waits for a grant.</returns>
