@@ -63,6 +63,7 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
         private readonly string _text;
         private readonly SqlExpression _expression;
         private readonly (ColumnType Type, bool IsOfKey, int At)[] _columns;
+        private readonly TextCollation[] _collations;
 
         public Question(string text, TableSchema schema, RowKind kind, LogPosition at, bool isNew)
         {
@@ -79,6 +80,7 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
                         ? throw Unusable(text, kind, at, $"the event does not include {name}")
                         : (found.Type, place < 0, place < 0 ? ofKey : place);
             })];
+            _collations = Array.ConvertAll(_columns, column => TextCollation.Of(column.Type));
         }
 
         public bool Ask(RowChange change)
@@ -94,7 +96,7 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
             for (int i = 0; i < _columns.Length; i++)
             {
                 (ColumnType type, bool isOfKey, int at) = _columns[i];
-                values[i] = SqlValue.Of(type, (isOfKey ? change.Old : change.New).TextAt(at));
+                values[i] = SqlValue.Of(type, (isOfKey ? change.Old : change.New).TextAt(at)).In(_collations[i]);
             }
 
             try

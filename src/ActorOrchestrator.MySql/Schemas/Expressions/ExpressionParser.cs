@@ -100,7 +100,7 @@ internal sealed class ExpressionParser(string text)
             return Truth(row => (left(row), right(row)) is var (one, other)
                 && (one is SqlValue.Null || other is SqlValue.Null
                     ? one is SqlValue.Null && other is SqlValue.Null
-                    : SqlOperators.Compare(one, other) is 0));
+                    : SqlOperators.Compare(one, other, needsOrder: false) is 0));
         }
 
         Func<int, bool> holds = sign switch
@@ -112,7 +112,8 @@ internal sealed class ExpressionParser(string text)
             ">=" => order => order >= 0,
             _ => order => order is not 0,
         };
-        return Truth(row => SqlOperators.Compare(left(row), right(row)) is { } order ? holds(order) : null);
+        bool needsOrder = sign is not ("=" or "<>" or "!=");
+        return Truth(row => SqlOperators.Compare(left(row), right(row), needsOrder) is { } order ? holds(order) : null);
     }
 
     private Node Is(Node value)
@@ -177,13 +178,16 @@ internal sealed class ExpressionParser(string text)
     private static Node Calculate(string sign, Node left, Node right) =>
         row => SqlOperators.Calculate(sign, left(row), right(row));
 
-    private Node Signed() => _reader.TakeOneOf("-", "+", "!") switch
+    private Node Signed() => _reader.TakeOneOf("-", "+", "!", "BINARY") switch
     {
+        "BINARY" => Binary(Deeper(Signed)),
         "-" => Calculate("-", _ => SqlValue.False, Deeper(Signed)),
         "!" => Not(Deeper(Signed)),
         "+" => Deeper(Signed),
         _ => Value(),
     };
+
+    private static Node Binary(Node value) => row => value(row).In(TextCollation.Exact);
 
     private Node Value()
     {

@@ -11,10 +11,12 @@ internal static class SqlOperators
     private const int DivisionDecimals = 4;
 
     /// <summary>Null if one of them is NULL.</summary>
-    public static int? Compare(SqlValue left, SqlValue right) => (left, right) switch
+    /// <param name="needsOrder">If not, any result other than 0 only means that they differ.</param>
+    public static int? Compare(SqlValue left, SqlValue right, bool needsOrder) => (left, right) switch
     {
         (SqlValue.Null, _) or (_, SqlValue.Null) => null,
-        (SqlValue.Text one, SqlValue.Text other) => string.CompareOrdinal(one.Value, other.Value),
+        (SqlValue.Text one, SqlValue.Text other) =>
+            TextCollation.Between(one.Collation, other.Collation).Compare(one.Value, other.Value, needsOrder),
         (SqlValue.Moment moment, _) => SqlNumber.Compare(moment.Order, MomentOf(moment, right)),
         (_, SqlValue.Moment moment) => SqlNumber.Compare(MomentOf(moment, left), moment.Order),
         _ => SqlNumber.Compare(NumberOf(left), NumberOf(right)),
@@ -63,7 +65,21 @@ internal static class SqlOperators
             return null;
         }
 
+        // Characters that only the collation can tell apart are tried both as equal and as different.
+        var collation =
+            TextCollation.Between((value as SqlValue.Text)?.Collation, (pattern as SqlValue.Text)?.Collation);
         (string text, string like) = (TextOf(value), TextOf(pattern));
+        if (Matches(text, like, escape, (one, other) => collation.AreAlike(one, other) is true))
+        {
+            return true;
+        }
+
+        bool mayMatch = Matches(text, like, escape, (one, other) => collation.AreAlike(one, other) is not false);
+        return mayMatch ? throw collation.Undecided() : false;
+    }
+
+    private static bool Matches(string text, string like, char escape, Func<char, char, bool> areAlike)
+    {
         (int at, int next, int anyAt, int anyNext) = (0, 0, -1, 0);
         while (at < text.Length)
         {
@@ -73,7 +89,7 @@ internal static class SqlOperators
             {
                 (anyNext, anyAt) = (++next, at);
             }
-            else if (letter < like.Length && ((!isEscaped && like[letter] is '_') || like[letter] == text[at]))
+            else if (letter < like.Length && ((!isEscaped && like[letter] is '_') || areAlike(like[letter], text[at])))
             {
                 // A character may be two halves.
                 at += !isEscaped && like[letter] is '_' && char.IsSurrogatePair(text, at) ? 2 : 1;

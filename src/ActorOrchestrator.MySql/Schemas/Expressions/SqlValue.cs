@@ -34,6 +34,9 @@ internal abstract record SqlValue
         _ => ValueFit.Text(json) is { } text ? new Text(text) : new Opaque(json),
     };
 
+    /// <summary>Gives a text the collation by which it is compared. Other values stay as they are.</summary>
+    public SqlValue In(TextCollation? collation) => this is Text text ? text with { Collation = collation } : this;
+
     /// <summary>NOW() of an event, in UTC.</summary>
     public static SqlValue At(long unixMilliseconds) => Moment.Read(OfDates, JsonText.Of(DateTimeOffset
         .FromUnixTimeMilliseconds(unixMilliseconds).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)))!;
@@ -70,6 +73,9 @@ internal abstract record SqlValue
     /// <summary>A text.</summary>
     public sealed record Text(string Value) : SqlValue
     {
+        /// <summary>That of its column; null for a literal, which takes that of the other side.</summary>
+        public TextCollation? Collation { get; init; }
+
         public override string Json => JsonText.Of(Value);
     }
 

@@ -40,6 +40,7 @@ public sealed class SqlExpressionTests
     [InlineData("o > '2'", "0")]
     [InlineData("s = 'test_50%'", "1")]
     [InlineData("s = 'TEST_50%'", "0")]
+    [InlineData("BINARY s = 'test_50%' AND BINARY n = 7", "1")]
     [InlineData("e = 'a'", "1")]
     [InlineData("y = 2024 AND y < '2025'", "1")]
     [InlineData("`and` = 1 AND `n` = 7", "1")]

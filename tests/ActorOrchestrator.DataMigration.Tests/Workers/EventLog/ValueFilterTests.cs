@@ -22,6 +22,8 @@ public sealed class ValueFilterTests
     [InlineData("", "", "", "", "1,new 20,y")]
     [InlineData("id = 1", "", "", "", "20,y")]
     [InlineData("a = 'x' OR a IS NULL", "", "", "", "20,y")]
+    [InlineData("a = 'X' OR a IS NULL", "", "", "", "20,y")]
+    [InlineData("BINARY a = 'Y' OR a IS NULL", "", "", "", "1,new 20,y")]
     [InlineData("", "id = 1", "", "", "1,x 20,y")]
     [InlineData("", "", "id = 1", "", "1,x 20,y")]
     [InlineData("", "", "id > 2", "", "1,new 2,y")]
