@@ -86,11 +86,6 @@ internal static class Errors
             "Its primary key is not AUTO_INCREMENT, or too many rows changed while the backlog was sent.",
             "Let the previous publisher empty the table before the first start, or use increasing keys."),
         new(
-            "AO-CAP-8118",
-            "A `where` condition compares text differently from the server.",
-            "The condition is case-sensitive, but the column's collation is not.",
-            "List every spelling in the condition."),
-        new(
             "AO-CAP-8119",
             "A feed stops before changes that it cannot send.",
             "The binlog lacks rows, as after a cascade, a TRUNCATE or a filter, or the format cannot hold a value.",
@@ -164,8 +159,8 @@ internal static class Errors
         new(
             "AO-CAP-8205",
             "A table is incompatible with the feed.",
-            "A rule names an unknown column, removes a key or cannot be evaluated, an outbox lacks columns, two tables "
-                + "would share a topic, or the table is system-versioned.",
+            "A rule names an unknown table or column, is overridden, removes a key or cannot be evaluated, an outbox "
+                + "lacks columns, two tables would share a topic, or the table is system-versioned.",
             "Correct the file or the table, as the message says."),
         new(
             "AO-CAP-8206",
@@ -200,13 +195,15 @@ internal static class Errors
         new(
             "AO-CAP-8212",
             "The feed's value schema differs from that in a topic.",
-            "The connector has other settings, types or another release, or the table was altered after the record.",
-            "Correct the settings or declared-types, or make sure that consumers can read the named fields."),
+            "The connector has other settings, types or another release, or the table was altered after the record. "
+                + "The feed sends nothing while a value would change its type.",
+            "Correct the settings or declared-types. If consumers can read both types, accept changed-types."),
         new(
             "AO-CAP-8213",
             "The feed could not be compared with the records of a topic.",
-            "The topic is empty or could not be read, or its records do not belong to the feed's tables.",
-            "Grant the Read permission and check again, or compare the topic with `ao feed tail` yourself."),
+            "The topic could not be read, or its records do not belong to the feed's tables. The feed sends nothing "
+                + "while no key of a topic with records could be compared.",
+            "Grant the Read permission. Or compare the topic with `ao feed tail`, and accept uncompared-keys."),
         new(
             "AO-CAP-8215",
             "Compaction can delete outbox events.",

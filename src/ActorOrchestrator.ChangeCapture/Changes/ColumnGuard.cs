@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using static ActorOrchestrator.ChangeCapture.Changes.TableStep;
@@ -12,6 +13,7 @@ namespace ActorOrchestrator.ChangeCapture.Changes;
 /// tables outside the feed too, since those can be renamed into it, and end as soon as the file covers them.</para>
 /// <para>The marks are part of the cursor, so they survive a restart and are never ahead of the log. A chunk of a
 /// snapshot is sent only when the log has reached it, so it meets the marks of every rename that it has seen.</para>
+/// <para>A connector's patterns count as rules for the columns that they match in the definition of a table.</para>
 /// <para>A rename alone stops nothing: the first row that would leave does.</para>
 /// </remarks>
 internal sealed class ColumnGuard
@@ -23,10 +25,13 @@ internal sealed class ColumnGuard
 
     private const string Then = "Then apply the file and resume the feed; nothing is lost.";
 
+    private const string OfConnector = "debezium";
+
     private static readonly StringComparer AnyCase = StringComparer.OrdinalIgnoreCase;
 
     private readonly ColumnRules _rules;
     private readonly ImmutableArray<ColumnMark> _named;
+    private readonly ColumnSettings? _connector;
     private readonly TableCache<string, TableRule> _tables = new(TableRule.Parse);
     private TableCache<ChangeTable, bool> _admitted;
 
@@ -35,18 +40,22 @@ internal sealed class ColumnGuard
     public ColumnGuard(FeedSpec spec, Lineage? stored)
     {
         (_rules, _named, _admitted) = (new ColumnRules(spec), [.. spec.Columns.SelectMany(MarksOf)], new(Check));
+        _connector = spec.Debezium?.Columns;
         Lineage = stored;
-        if (stored is null && _named.IsEmpty)
+        if (stored is null && !spec.ProtectsColumns)
         {
             return;
         }
 
         stored ??= new Lineage();
-        ColumnMark[] removed = [.. stored.Rules.ExceptBy(_named.Select(IdOf), IdOf, AnyCase)];
+        ILookup<bool, ColumnMark> byConcealed =
+            (stored.Concealed ?? []).ToLookup(mark => IsConcealed(NameOf(mark), mark.Column));
+        ColumnMark[] removed = [.. stored.Rules.ExceptBy(_named.Select(IdOf), IdOf, AnyCase), .. byConcealed[false]];
         ColumnMark[] edited = [.. removed, .. _named.ExceptBy(stored.Rules.Select(IdOf), IdOf, AnyCase)];
         Lineage = stored with
         {
             Rules = _named,
+            Concealed = byConcealed.Contains(true) ? [.. byConcealed[true]] : null,
             FormerUntil = removed is [] ? stored.FormerUntil : null,
             HasGap = stored.HasGap && edited is [],
             Seen = edited is [] ? stored.Seen : [],
@@ -63,6 +72,9 @@ internal sealed class ColumnGuard
 
     /// <summary>What to store; null for a feed that never had column rules.</summary>
     public Lineage? Lineage { get; private set; }
+
+    /// <summary>Gives the columns that a table has before the statement that is followed.</summary>
+    public Func<QualifiedName, IEnumerable<string>> ColumnsOf { get; init; } = static _ => [];
 
     private ImmutableArray<ColumnMark> Marks => Lineage?.Marks ?? [];
 
@@ -150,7 +162,19 @@ internal sealed class ColumnGuard
 
     private bool IsOn(ColumnMark mark, QualifiedName table) => _tables[mark.Table].Matches(table);
 
-    private IEnumerable<ColumnMark> On(QualifiedName table) => _named.Concat(Marks).Where(mark => IsOn(mark, table));
+    private IEnumerable<ColumnMark> On(QualifiedName table) =>
+        _named.Concat(Marks).Where(mark => IsOn(mark, table)).Concat(ConcealedIn(table, ColumnsOf(table)));
+
+    private IEnumerable<ColumnMark> ConcealedIn(QualifiedName table, IEnumerable<string> columns) =>
+        from column in columns
+        where IsConcealed(table, column)
+        select new ColumnMark(MarkKind.Protected, $"{TableRule.Of(table)}", column, OfConnector);
+
+    private bool IsConcealed(QualifiedName table, string column) =>
+        _connector?.Conceals($"{table.Schema}.{table.Table}.{column}") is true;
+
+    private bool Exposes(QualifiedName table, string column) =>
+        _rules.Exposes(table, column) && !IsConcealed(table, column);
 
     /// <summary>Only a rule for one table promises that the table has its columns.</summary>
     private IEnumerable<ColumnMark> Promised(QualifiedName table) =>
@@ -174,7 +198,7 @@ internal sealed class ColumnGuard
         .Where(mark => mark.Kind is MarkKind.Gone || mark.Column is "" || shadow.Names.Contains(mark.Column));
 
     /// <summary>The source of the copy is unknown, so each protected name counts.</summary>
-    private IEnumerable<ColumnMark> OfCopy(Selected copy) => _named.Concat(Marks)
+    private IEnumerable<ColumnMark> OfCopy(Selected copy) => _named.Concat(Marks).Concat(Lineage!.Concealed ?? [])
         .Where(mark => mark.Kind is MarkKind.Protected or MarkKind.Former)
         .Where(mark => mark.Column is "" || (copy.Names?.Contains(mark.Column) ?? true))
         .Select(mark => Moved(mark, copy.Table));
@@ -223,9 +247,9 @@ internal sealed class ColumnGuard
         MarkKind.Expected => true,
         MarkKind.Gone => _named.Any(rule => _tables[rule.Table].IsOneTable && AnyCase.Equals(rule.Column, mark.Column)),
         _ when !_tables[mark.Table].IsOneTable => true,
-        _ when mark.Column is not "" => _rules.Exposes(NameOf(mark), mark.Column),
+        _ when mark.Column is not "" => Exposes(NameOf(mark), mark.Column),
         _ => !_named.Any(rule => rule.Column is "" && IsOn(rule, NameOf(mark))
-            && !rule.Kept.Any(column => Protects(mark, column) && _rules.Exposes(NameOf(mark), column))),
+            && !rule.Kept.Any(column => Protects(mark, column) && Exposes(NameOf(mark), column))),
     };
 
     private void RefuseTooMany()
@@ -242,9 +266,19 @@ internal sealed class ColumnGuard
     /// <summary>Beyond the limit, more columns count as unknown after a gap, which is safe.</summary>
     private void See(ChangeTable table)
     {
+        // An include list conceals nearly all columns, and would push out the ones that were named.
+        IEnumerable<string> named = table.Columns.Select(column => column.Name)
+            .Where(column => _connector?.Concealing.Any(pattern => pattern.IsMatch($"{table}.{column}")) is true);
+        ColumnMark[] before = Lineage!.Concealed ?? [];
+        ColumnMark[] concealed = [.. before.UnionBy(ConcealedIn(table.Id, named), IdOf, AnyCase).Take(MaxMarks)];
+        if (concealed.Length > before.Length)
+        {
+            Lineage = Lineage with { Concealed = concealed };
+        }
+
         if (_named.Any(rule => IsOn(rule, table.Id)))
         {
-            IEnumerable<string> names = Lineage!.Seen.Union(table.Columns.Select(column => column.Name), AnyCase);
+            IEnumerable<string> names = Lineage.Seen.Union(table.Columns.Select(column => column.Name), AnyCase);
             Lineage = Lineage with { Seen = [.. names.Take(MaxMarks)] };
         }
     }
@@ -255,7 +289,7 @@ internal sealed class ColumnGuard
         string[] exposed =
         [
             .. table.Columns.Select(column => column.Name)
-                .Where(column => marks.Any(mark => Protects(mark, column)) && _rules.Exposes(table.Id, column)),
+                .Where(column => marks.Any(mark => Protects(mark, column)) && Exposes(table.Id, column)),
         ];
         if (exposed is [var first, ..])
         {

@@ -16,13 +16,16 @@ internal sealed class RowCondition
     private readonly string _text;
     private readonly SqlExpression _expression;
     private readonly int[] _columns;
+    private readonly TextCollation[] _collations;
 
     /// <param name="text">Is known to parse.</param>
     /// <param name="find">Gives the index of a column.</param>
-    public RowCondition(string text, Func<string, int> find)
+    /// <param name="collationOf">Gives the collation of a column by its index.</param>
+    public RowCondition(string text, Func<string, int> find, Converter<int, TextCollation> collationOf)
     {
         (_text, _expression) = (text, SqlExpression.Parse(text));
         _columns = [.. _expression.Columns.Select(column => find(column.Name))];
+        _collations = Array.ConvertAll(_columns, collationOf);
     }
 
     /// <exception cref="FeedException">AO-CAP-8205: an operator can do nothing with a value.</exception>
@@ -30,7 +33,13 @@ internal sealed class RowCondition
     {
         try
         {
-            return _expression.IsTrue(Array.ConvertAll(_columns, at => ValueOf(row[at], row.Table.Columns[at].Kind)));
+            var values = new SqlValue[_columns.Length];
+            for (int i = 0; i < values.Length; i++)
+            {
+                values[i] = ValueOf(row[_columns[i]], row.Table.Columns[_columns[i]].Kind).In(_collations[i]);
+            }
+
+            return _expression.IsTrue(values);
         }
         catch (FormatException wrong)
         {

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.ChangeCapture.Changes;
 
@@ -115,9 +116,16 @@ internal sealed class RowRules
                 Definitions = table.Definitions,
                 Conventions = _spec.Source.Conventions,
             },
-            rule.Where is null ? null : new RowCondition(rule.Where, name => Find("where", name)),
+            rule.Where is null ? null : new RowCondition(rule.Where, name => Find("where", name), CollationOf),
             rule.Operations,
             _spec.Rules.Any(one => one.Table.Matches(table.Id) && !one.Operations.IsEmpty));
+
+        TextCollation CollationOf(int column) => _spec.Source switch
+        {
+            EtcdSpec => TextCollation.Exact,
+            _ when table.Definitions.IsEmpty => TextCollation.Unknown,
+            _ => TextCollation.Of(table.Definitions[column].Type),
+        };
 
         int Find(string field, string name) =>
             !_columns.Keeps(table.Id, name, orHashes: field is not "where")

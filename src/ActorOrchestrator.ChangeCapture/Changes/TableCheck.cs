@@ -16,11 +16,14 @@ internal static class TableCheck
             .. tables.Select(table => Misfit(spec, rules, table)).OfType<Finding>().OrderBy(one => one.IsWarning)
                 .Take(Limits.Notes),
             .. spec.Columns.SelectMany(rule => tables.IsEmpty ? [] : Misspelled(rule, tables)),
-            .. spec.Debezium is { } debezium && !tables.IsEmpty ? Idle(debezium, tables) : [],
+            .. spec.Debezium is { } debezium && !tables.IsEmpty
+                ? WithholdingCheck.OfColumns(debezium.Columns, tables).Concat(Idle(debezium, tables))
+                : [],
         ];
     }
 
-    /// <summary>A misspelled rule leaves a table behind, and a misspelled exclusion sends one.</summary>
+    /// <summary>A misspelled rule leaves a table behind. <see cref="WithholdingCheck"/> has those that send one.
+    /// </summary>
     /// <param name="spec">The feed.</param>
     /// <param name="all">The tables of the source, also those that the feed leaves out.</param>
     public static IEnumerable<Finding> Unmatched(FeedSpec spec, ImmutableArray<QualifiedName> all)
@@ -28,6 +31,7 @@ internal static class TableCheck
         QualifiedName[] tables = [.. all.Where(table => !TableFilter.IsSystem(table.Schema))];
         IEnumerable<string> idle = spec.Filter.Rules
             .Where(rule => !rule.IsComplement && !tables.Any(rule.Matches))
+            .Where(rule => !rule.IsNot || !WithholdingCheck.NamesWhatIsMissing(rule, all))
             .Select(rule => $"The rule {rule} of tables matches no table that the account can see"
                 + (rule.IsNot ? ", so it leaves nothing out." : "."));
 
@@ -53,15 +57,14 @@ internal static class TableCheck
             IsWarning = true,
         };
 
-    /// <summary>Debezium says nothing of a misspelled mask, and sends the column.</summary>
     private static IEnumerable<Finding> Idle(DebeziumSpec spec, ImmutableArray<ChangeTable> tables)
     {
         ColumnSettings columns = spec.Columns;
         string[] names = [.. tables.SelectMany(table => table.Columns.Select(column => $"{table}.{column.Name}"))];
         IEnumerable<Regex> patterns =
         [
-            .. columns.Included, .. columns.Excluded,
-            .. columns.Masked.Concat(columns.Truncated).Select(one => one.Pattern),
+            .. columns.Included,
+            .. columns.Concealing.Where(pattern => !WithholdingCheck.NamesColumn(pattern)),
             .. spec.KeyColumns,
         ];
         IEnumerable<string> idle = patterns

@@ -105,6 +105,14 @@ internal sealed record ColumnSettings
 
     public NameAdjustment Names { get; init; }
 
+    /// <summary>The patterns that name what must not be sent as it is.</summary>
+    public IEnumerable<Regex> Concealing => Excluded.Concat(Masked.Concat(Truncated).Select(one => one.Pattern));
+
+    public bool ConcealsAny => !Included.IsEmpty || Concealing.Any();
+
+    /// <summary>Whether the column is left out, masked or cut.</summary>
+    public bool Conceals(string column) => !Sends(column) || Concealing.Any(pattern => pattern.IsMatch(column));
+
     public bool Sends(string column) => (Included.IsEmpty || Included.Any(one => one.IsMatch(column)))
         && !Excluded.Any(one => one.IsMatch(column));
 }

@@ -198,6 +198,10 @@ internal static class FeedReader
         {
             fields.Wrong("tables", "It only excludes tables. Begin with a rule that includes some, such as '*.*'.");
         }
+        else if (WithholdingCheck.FindOverridden([.. read.OfType<TableRule>()]) is { } overridden)
+        {
+            fields.Wrong("tables", overridden);
+        }
 
         return rules;
     }
@@ -227,6 +231,11 @@ internal static class FeedReader
         TableRule? table = TableOf(fields);
         ImmutableArray<string>[] lists =
             [.. ((string[])["keep", "drop", "mask", "hash", "clear"]).Select(fields.Words)];
+        if (lists.Any(list => !list.IsEmpty))
+        {
+            Array.ForEach(["keep", "drop", "mask", "hash"], fields.RefuseIfEmpty);
+        }
+
         fields.End();
         if (table is { IsNot: true } || (lists.All(list => list.IsEmpty) && fields.Others is []))
         {

@@ -53,7 +53,10 @@ internal sealed class FeedSpec
     /// <summary>Whether its messages say more of a column than the log does.</summary>
     public bool DescribesTables => Debezium is not null || Format is MessageFormat.CanalJson;
 
-    public bool NeedsDefinitions => DescribesTables || Source.Conventions.ReordersGuids;
+    public bool NeedsDefinitions =>
+        DescribesTables || Source.Conventions.ReordersGuids || Rules.Any(rule => rule.NeedsCollations);
+
+    public bool ProtectsColumns => !Columns.IsEmpty || Debezium?.Columns.ConcealsAny is true;
 
     /// <summary>Whether only new rows are messages, of all its tables.</summary>
     public bool IsOutbox => Format is MessageFormat.Outbox
@@ -116,6 +119,9 @@ internal sealed class FeedSpec
 /// <summary>Which changes of some tables are sent, and where to. What is null or empty is not set.</summary>
 internal sealed record RowRule(TableRule Table)
 {
+    /// <summary>Whether its condition has a text, which is compared by the collation of a column.</summary>
+    public bool NeedsCollations => Where?.AsSpan().ContainsAny('\'', '"') is true;
+
     /// <summary>With <c>{feed}</c>, <c>{schema}</c> and <c>{table}</c>.</summary>
     public string? Topic { get; init; }
 

@@ -136,6 +136,22 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
         ? fallback
         : Choice(name, "false", "true", "no", "yes", "off", "on") is "true" or "yes" or "on";
 
+    /// <summary>For a field that withholds data. If its value was commented out or not filled in, it would be taken
+    /// for a field that is not set, and the data would be sent.</summary>
+    public void RefuseIfEmpty(string name)
+    {
+        bool isEmpty = node[name] switch
+        {
+            null => node.ContainsKey(name),
+            JsonArray items => items.Count == 0,
+            var value => $"{value}".Trim() is "",
+        };
+        if (isEmpty)
+        {
+            Wrong(name, "It is empty, so it would withhold nothing. Give it a value, or remove the field.");
+        }
+    }
+
     /// <summary>Notes a field that must not be there.</summary>
     public void Refuse(string name, string why)
     {

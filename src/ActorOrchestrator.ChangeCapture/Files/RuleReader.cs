@@ -24,6 +24,11 @@ internal static class RuleReader
             : null);
         Note(fields, "topic", topic is "" ? null : ObjectionToTopic(topic, format, sink));
         Note(fields, "partition", partition.IsEmpty ? null : ObjectionToPartition(sink));
+        if (!isEmpty)
+        {
+            fields.RefuseIfEmpty("where");
+        }
+
         Note(fields, "where", where is "" ? null : ObjectionToWhere(where));
         foreach (string name in ((string[])["topic", "key", "partition", "operations"]).Where(fields.Has))
         {

@@ -6,6 +6,9 @@ internal sealed record Lineage
     /// <summary>What the file protected when the feed last started.</summary>
     public ImmutableArray<ColumnMark> Rules { get; init; } = [];
 
+    /// <summary>The columns that the patterns of a connector's settings were seen to conceal; null for none.</summary>
+    public ColumnMark[]? Concealed { get; init; }
+
     /// <summary>What the log has shown beyond that.</summary>
     public ImmutableArray<ColumnMark> Marks { get; init; } = [];
 

@@ -18,6 +18,9 @@ internal sealed class EntityJson : JsonConverterFactory, IDelegatingConverter
         NumberHandling = JsonNumberHandling.AllowReadingFromString,
         Converters = { new JsonStringEnumConverter() },
         MaxDepth = 128,
+
+        // MySQL sorts the keys of a document by their length, so $type is not always the first.
+        AllowOutOfOrderMetadataProperties = true,
     });
 
     public override bool CanConvert(Type typeToConvert) => true;

@@ -10,8 +10,6 @@ internal static class ValueJson
     public const int SridBytes = 4;
     public const int PointBytes = 25;
 
-    private const int KeyCharsShown = 100;
-
     /// <summary>By the digits of a second.</summary>
     public static ImmutableArray<string> TimestampForms { get; } =
     [
@@ -74,13 +72,11 @@ internal static class ValueJson
     /// <param name="isShown">Whether the value of a column may be told.</param>
     public static string KeyText(ChangeRow row, Func<string, bool> isShown)
     {
-        string Part(int at) => $"{row.Table.Columns[at].Name} = " + row[at] switch
-        {
-            var value when value is null || !isShown(row.Table.Columns[at].Name) => "?",
-            byte[] bytes => $"0x{Convert.ToHexString(bytes.AsSpan(0, Math.Min(bytes.Length, KeyCharsShown)))}",
-            var value => string.Concat(
-                Convert.ToString(value, CultureInfo.InvariantCulture)!.EnumerateRunes().Take(KeyCharsShown)),
-        };
+        // Errors are logged and stored. A text can be a name or an address, so only a number tells which row it is.
+        string Part(int at) => $"{row.Table.Columns[at].Name} = "
+            + (row[at] is long or ulong && isShown(row.Table.Columns[at].Name)
+                ? Convert.ToString(row[at], CultureInfo.InvariantCulture)
+                : "?");
         return row.Table.Key.IsEmpty ? "(no key)" : $"({string.Join(", ", row.Table.Key.Select(Part))})";
     }
 

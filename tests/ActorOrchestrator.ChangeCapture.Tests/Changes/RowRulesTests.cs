@@ -3,6 +3,7 @@ using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.ChangeCapture.Tests.Sources;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Changes;
 
@@ -60,7 +61,8 @@ public sealed class RowRulesTests
         Assert.All(cases, one =>
         {
             var row = new ChangeRow(new ChangeTable("s", "t", [new("v", one.Kind)], []), one.Value);
-            bool Holds(string literal) => new RowCondition($"v = {literal}", _ => 0).Holds(row);
+            bool Holds(string literal) =>
+                new RowCondition($"v = {literal}", _ => 0, _ => TextCollation.Exact).Holds(row);
             Assert.Equal((true, false), (Holds(one.Literal), Holds(one.Other)));
         });
     }

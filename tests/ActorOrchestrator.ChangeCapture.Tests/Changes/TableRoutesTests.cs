@@ -12,11 +12,11 @@ public sealed class TableRoutesTests
     public void Each_rule_that_matches_nothing_is_named_and_each_table_has_its_target()
     {
         var routes = TableRoutes.Of(
-            WrittenLog.SpecOf("tables: [shop.*, '!shop.pays', '!shop.x', crmm.t]", "{ type: kafka, brokers: 'b:1' }"),
+            WrittenLog.SpecOf("tables: [shop.*, '!shop.pays*', '!shop.x', crmm.t]", "{ type: kafka, brokers: 'b:1' }"),
             [new("shop", "pay"), new("shop", "x"), new("crm", "t")]);
 
         Assert.Equal(["shop.pay → topic f.shop.pay"], routes.Lines.AsEnumerable());
-        Assert.Equal(["!shop.pays", "crmm.t"], routes.Warnings.Select(warning => warning.Reason.Split(' ')[2]));
+        Assert.Equal(["!shop.pays*", "crmm.t"], routes.Warnings.Select(warning => warning.Reason.Split(' ')[2]));
     }
 
     [Theory]

@@ -37,6 +37,7 @@ public sealed class ValueTests
         Assert.Equal([new Line(1, Status.InProgress)], Get<List<Line>>("JSON", Json));
         Assert.Equal((Json, Json), ($"{Get<JsonElement>("JSON", Json)}", $"{document.RootElement}"));
         Assert.Null(Get<Line>("JSON", "null"));
+        Assert.Equal(new Card("DE02"), Get<Payment>("JSON", """{"Iban":"DE02","$type":"card"}"""));
         Assert.Equal(new Uri("https://example.com/a"), Get<Uri>("TEXT", "https://example.com/a"));
         Assert.Equal(IPAddress.Loopback, Get<IPAddress>("TEXT", "127.0.0.1"));
     }
@@ -123,6 +124,11 @@ public sealed class ValueTests
         Assert.Matches($@"shop\.t\.c \(\w+\) to {typeof(T).Name}:", failure.Message);
         Assert.DoesNotContain(text ?? "sesame", $"{failure}", StringComparison.Ordinal);
     }
+
+    [System.Text.Json.Serialization.JsonDerivedType(typeof(Card), "card")]
+    private abstract record Payment;
+
+    private sealed record Card(string Iban) : Payment;
 
     private sealed record Line(int Id, Status Status);
 }

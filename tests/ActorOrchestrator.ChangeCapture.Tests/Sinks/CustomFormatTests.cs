@@ -46,7 +46,7 @@ public sealed class CustomFormatTests
         Assert.Equal(("e1", null), (Text(withNulls.Key), withNulls.Headers.Single(one => one.Name is "type").Value));
         Assert.Equal(("", ""), (Text(empty.Key), empty.Headers.Single(one => one.Name is "type").Value));
         Assert.Contains(
-            "(id = e1) of shop.t has NULL in aggregatetype",
+            "(id = ?) of shop.t has NULL in aggregatetype",
             Assert.ThrowsAny<Exception>(() => Send(null, "7", "paid")).Message,
             StringComparison.Ordinal);
 

@@ -179,7 +179,7 @@ public sealed class KafkaOrderTests
         for (int attempt = 0; attempt < 3; attempt++)
         {
             Assert.Equal(
-                """The message for f.shop.u with the key {"id":2} waits. The topic f.shop.u does not exist. Create """
+                "The message for f.shop.u with the key (id = 2) waits. The topic f.shop.u does not exist. Create "
                 + "it, or set sink.create-topics.",
                 (await RefusedAsync(sink, batch)).Message);
         }

@@ -38,7 +38,7 @@ public sealed class SinkTests
 
         FeedView failed = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
         Assert.Matches(
-            $@"^AO-CAP-8201 {hook.Url[7..]} answers 422: no !{{197}}\. .* one change of .*kv.* \(key = .?/s/f.?\)\.$",
+            $@"^AO-CAP-8201 {hook.Url[7..]} answers 422: no !{{197}}\. .* one change of .*kv.* \(key = \?\)\.$",
             $"{failed.Code} {failed.Reason}");
         HealthReport health = await rig.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync();
         Assert.Equal(HealthStatus.Degraded, health.Entries["feeds-default"].Status);
@@ -102,7 +102,7 @@ public sealed class SinkTests
         await rig.UntilAsync(one => one.Changes is 3);
 
         Assert.Equal("AO-CAP-8202", failed.Code);
-        Assert.Contains("""shop.etcd.kv with the key {"key":"/s/a"}""", failed.Reason, StringComparison.Ordinal);
+        Assert.Contains("shop.etcd.kv with the key (key = ?)", failed.Reason, StringComparison.Ordinal);
         var messages = broker.Read("shop.etcd.kv", 4);
         Assert.All(messages, message => Assert.Equal("""{"key":"/s/a"}""", message.Key));
         Assert.Equal(["c", "d", null, "c"],

@@ -144,7 +144,7 @@ public sealed class StartContract(ServerFixture fixture) : IClassFixture<ServerF
 #endif
 
     [Fact]
-    public async Task The_check_warns_of_minimal_row_metadata_and_of_a_condition_on_a_case_insensitive_column()
+    public async Task The_check_warns_of_minimal_row_metadata_and_accepts_conditions_on_any_collation()
     {
         string feed = await CreateAsync("w");
         await Server.ExecuteAsync(
@@ -155,7 +155,7 @@ public sealed class StartContract(ServerFixture fixture) : IClassFixture<ServerF
             await rig.CheckAsync($"{feed}rules: [{{ table: w.t, where: a = 'x' OR b = 'x' OR c = 'x' OR id = 1 }}]");
 
         Assert.All(found, one => Assert.True(one.IsWarning));
-        Assert.Matches("binlog_row_metadata is not FULL.*collation of a is", string.Join(' ', found));
+        Assert.Contains("binlog_row_metadata is not FULL", string.Join(' ', found), StringComparison.Ordinal);
     }
 
     private static async Task<string> ErrorsAsync(Rig rig, string feed) =>

@@ -126,6 +126,12 @@ internal static partial class DebeziumReader
         });
 
         (string[] included, string[] excluded) = (List($"{noun}.include.list"), List($"{noun}.exclude.list"));
+        if (included is [] && excluded is [])
+        {
+            fields.RefuseIfEmpty($"{noun}.include.list");
+            fields.RefuseIfEmpty($"{noun}.exclude.list");
+        }
+
         if (included is not [] && excluded is not [])
         {
             fields.Wrong($"{noun}.exclude.list", $"As in Debezium, it cannot be combined with {noun}.include.list.");

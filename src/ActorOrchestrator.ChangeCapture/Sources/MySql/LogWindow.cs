@@ -29,6 +29,7 @@ internal sealed class LogWindow
     private TableStep.Created? _created;
     private bool _isSkipping;
     private bool _hasStatement;
+    private TableDefinitions? _beforeStatement;
     private bool _isXa;
     private long _bytes;
     private long _number;
@@ -39,7 +40,10 @@ internal sealed class LogWindow
         (_spec, Cursor, Read, _dialect) = (spec, cursor, start, dialect);
         Tables = new LogTables(spec, cursor.Definitions, tracker);
         _skipped = new SkippedRows(spec, cursor, dialect.ServerId);
-        _guard = new ColumnGuard(spec, cursor.Lineage);
+        _guard = new ColumnGuard(spec, cursor.Lineage)
+        {
+            ColumnsOf = table => _beforeStatement?[table]?.Columns.Select(column => column.Spelled) ?? [],
+        };
         _formerUntil = _guard.Lineage?.FormerUntil is { } until ? LogPlaces.Parse(until, start) : null;
     }
 
@@ -280,7 +284,7 @@ internal sealed class LogWindow
     {
         LoggedDdl logged = _dialect.Read(query, _origin!.Gtid);
         (WrittenDdl ddl, StatementHead head) = (logged.Written, logged.Head);
-        TableDefinitions? before = Tables.Definitions;
+        _beforeStatement = Tables.Definitions;
         Tables.Follow(logged);
         _hasStatement = true;
         _statements = logged.ChangesDefinitions ? _statements.Add(logged) : _statements;
@@ -325,7 +329,7 @@ internal sealed class LogWindow
             AddSchemaChanges(ddl, steps, [.. head.Tables.Select(_dialect.Spell)]);
         }
 
-        var moved = new MovedRows(_spec, RowEffects.Of(logged, steps, before));
+        var moved = new MovedRows(_spec, RowEffects.Of(logged, steps, _beforeStatement));
         if (!_isSkipping)
         {
             moved.RequireNoGap();

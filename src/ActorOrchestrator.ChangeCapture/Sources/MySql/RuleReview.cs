@@ -38,8 +38,9 @@ internal static class RuleReview
             }
         }
 
-        if (lineage.HasGap && spec.Columns.SelectMany(rule => TableCheck.Misspelled(rule, [.. tables]))
-            .FirstOrDefault() is { } lost)
+        IEnumerable<Finding> unmatched = spec.Columns.SelectMany(rule => TableCheck.Misspelled(rule, [.. tables]))
+            .Concat(spec.Debezium is { } connector ? WithholdingCheck.OfColumns(connector.Columns, tables) : []);
+        if (lineage.HasGap && unmatched.FirstOrDefault() is { } lost)
         {
             throw new FeedException(lost.Code, $"The feed may have skipped a rename. {lost.Reason}");
         }

@@ -73,6 +73,8 @@ internal static class ServerCheck
             }
         }
 
+        ImmutableArray<QualifiedName> all =
+            [.. (await server.TablesAsync(_ => true, stop).ConfigureAwait(false)).Select(table => table.Name)];
         string readers = await server.ScalarAsync(
             "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE COMMAND LIKE 'Binlog Dump%'", stop)
             .ConfigureAwait(false);
@@ -85,6 +87,7 @@ internal static class ServerCheck
             .. RowMetadata(source),
             .. warnings.Take(Limits.Notes),
             .. unreadable.Take(Limits.Notes),
+            .. WithholdingCheck.OfTables(spec, all).Take(Limits.Notes),
             .. TableCheck.Of(spec, [.. shapes.Select(shape => shape.Table)]),
             .. shapes.Where(shape => spec.HasSnapshot && !shape.HasChunks).Take(Limits.Notes)
                 .Select(shape => TableCheck.OneQuery(shape.Table)),

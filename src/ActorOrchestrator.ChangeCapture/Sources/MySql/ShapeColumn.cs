@@ -17,7 +17,6 @@ internal sealed class ShapeColumn
     {
         (Name, IsNullable, _form) = (Quoted.Write(name), isNullable, ColumnForm.Parse(type));
         Definition = $"{Name} {type} {collation}".TrimEnd();
-        IgnoresCase = !IsNumbered && collation?.EndsWith("_ci", StringComparison.Ordinal) is true;
 
         // A comma within a member of an ENUM or SET only adds numbers that no row has.
         AsKey = new ScanColumn(Name, _form.Family, collation?.Split('_')[0] ?? "binary", type.AsSpan().Count(',') + 1)
@@ -37,9 +36,6 @@ internal sealed class ShapeColumn
     public string Definition { get; }
 
     public bool IsNullable { get; }
-
-    /// <summary>False for an ENUM or a SET, whose members have one spelling.</summary>
-    public bool IgnoresCase { get; }
 
     public ScanColumn AsKey { get; }
 

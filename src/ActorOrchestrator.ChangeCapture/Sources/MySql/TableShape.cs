@@ -101,8 +101,6 @@ internal sealed class TableShape
         };
     }
 
-    public bool IgnoresCase(string column) => Table.IndexOf(column) is >= 0 and var at && _columns[at].IgnoresCase;
-
     public bool HasColumnsOf(TableShape other) => Table.Key.SequenceEqual(other.Table.Key) && _columns
         .Select(one => one.Definition)
         .SequenceEqual(other._columns.Select(one => one.Definition), StringComparer.Ordinal);

@@ -1,10 +1,9 @@
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.MySql;
-using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
-/// <summary>Warns where a feed would send other rows of a table, or in another order, than its user expects.</summary>
+/// <summary>Warns where a feed would send the rows of a table in another order than its user expects.</summary>
 internal static class TableWarnings
 {
     public static async Task<IEnumerable<Finding>> FindAsync(
@@ -12,16 +11,6 @@ internal static class TableWarnings
     {
         List<Finding> found = [];
         ChangeTable table = shape.Table;
-        if (spec.RuleOf(table.Id).Where is { } where
-            && SqlExpression.Parse(where).Columns.Select(one => one.Name).Where(shape.IgnoresCase).ToArray()
-                is [_, ..] columns)
-        {
-            found.Add(new Finding(
-                "AO-CAP-8118",
-                $"The rule's where for {table} compares text case-sensitively, but the collation of "
-                + $"{string.Join(", ", columns)} is case-insensitive. List every spelling that the table may have."));
-        }
-
         if (spec.HasSnapshot && spec.IsOutboxTable(table.Id) && !shape.IsInInsertOrder
             && await MayHaveRowsAsync(server, table.Id, stop).ConfigureAwait(false))
         {

@@ -1,0 +1,167 @@
+using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Expressions;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
+
+/// <summary>Goal: a rule that withholds data does so, or stops the feed. Method: a capture in a host, on a real server,
+/// whose own answers judge the conditions.</summary>
+[Trait(Tier.Name, TestServers.ContractTier)]
+public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<FeedServer>
+{
+    private static readonly string[] Texts =
+    [
+        "draft", "Draft", "draft ", "dräft", "drafts", "dr_ft", "dr-ft", "d", "", "public", "Zürich", "zurich", "ß",
+        "ss", "1", "10", "a b", "ab", "I", "i", "ch", "d\t",
+    ];
+
+    private LocalServer Server => fixture.Server;
+
+    [Theory]
+    [InlineData("utf8mb4_general_ci", 0.7)]
+    [InlineData("utf8mb4_unicode_ci", 0.7)]
+    [InlineData("latin1_swedish_ci", 0.7)]
+    [InlineData("utf8mb4_bin", 1)]
+    [InlineData("utf8mb4_turkish_ci", 0)]
+    [InlineData("utf8mb4_czech_ci", 0)]
+    [InlineData("default", 0.7)]
+    public async Task A_comparison_of_texts_has_the_answer_of_the_server_or_none(string collation, double least)
+    {
+        string column = collation is "default" ? "CHARACTER SET utf8mb4" : $"COLLATE {collation}";
+        string table = $"texts.t_{collation}";
+        await Server.ExecuteAsync(
+            $"CREATE DATABASE IF NOT EXISTS texts; CREATE TABLE {table} (id INT, s VARCHAR(9) {column}); "
+            + $"INSERT {table} VALUES {string.Join(',', Texts.Select((text, at) => $"({at}, '{text}')"))}");
+        var schema = TableSchema.Parse($"CREATE TABLE t (s VARCHAR(9) {column})");
+        var rules = TextCollation.Of(schema.Column("s")!.Type);
+        string[] conditions =
+        [
+            .. from sign in (string[])["=", "<", "LIKE"] from text in Texts select $"s {sign} '{text}'",
+            "s LIKE '%AFT'", "s LIKE 'z%'", "s IN ('DRAFT', 'ab')", "s BETWEEN 'a' AND 'E'",
+        ];
+
+        int decided = 0;
+        List<string?[]> rows =
+            [.. await Server.QueryAsync($"SELECT {string.Join(", ", conditions)} FROM {table} ORDER BY id")];
+        foreach ((int at, string condition) in conditions.Index())
+        {
+            foreach ((int id, string text) in Texts.Index())
+            {
+                if (Evaluate(condition, new SqlValue.Text(text).In(rules)) is { } holds)
+                {
+                    Assert.True(holds == (rows[id][at] is "1"), $"{condition} is not {holds} for '{text}'");
+                    decided++;
+                }
+            }
+        }
+
+        Assert.InRange(decided / (double)(conditions.Length * Texts.Length), least, 1);
+    }
+
+    [Fact]
+    public async Task A_condition_uses_the_collation_and_stops_where_only_the_server_could_decide()
+    {
+        await Server.ExecuteAsync("""
+            CREATE DATABASE c; CREATE TABLE c.t (id INT PRIMARY KEY, status VARCHAR(9), code VARCHAR(9) BINARY);
+            INSERT c.t VALUES (1, 'public', 'a'), (2, 'Draft', 'a'), (3, 'public', 'X')
+            """);
+        string File(string where) => $"{Rig.Source(Server)}tables: [c.t]\nrules: [{{ table: c.t, where: {where} }}]";
+        await using Rig rig = await Rig.StartAsync(File("status <> 'draft' AND code <> 'x'"));
+        await rig.LiveAsync();
+
+        await Server.ExecuteAsync("""
+            USE c; INSERT t VALUES (4, 'DRAFT', 'a'); INSERT t VALUES (5, 'public', 'x');
+            INSERT t VALUES (6, 'public', 'X'); INSERT t VALUES (7, 'dräft', 'a')
+            """);
+        string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
+        Assert.Matches("depends on the collation .* write BINARY before the column", reason);
+        Assert.DoesNotContain("dräft", reason, StringComparison.Ordinal);
+        await rig.ApplyAsync(File("BINARY status NOT LIKE 'D%' AND code <> 'x'"));
+        await rig.UntilAsync(_ => rig.Consumer.Changes[^1].Row![0] is 7L);
+
+        Assert.Equal(["1,public,a", "3,public,X", "6,public,X", "7,dräft,a"], rig.Consumer.Rows);
+    }
+
+    [Theory]
+    [InlineData("tables: [w.*, '!w.audits']", "write its name with a wildcard, such as audit[s].")]
+    [InlineData("tables: [w.*, '!ww.tmp_*']", "The rule !ww.tmp_* of tables matches no table")]
+    [InlineData("tables: ['!/w.audit/', w.*]", "has no effect: a later rule sends w.audit.")]
+    [InlineData("tables: [w.*]\nrules: [{ table: w.user, where: id > 1 }]", "The rule for w.user matches no table")]
+    [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: users.phone }", "No c")]
+    [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.mask.with.3.chars: .*fone }", "No c")]
+    [InlineData("tables: [w.*, '!w.audit', '!w.audit[s]', '!w.tmp_*', '!mysql.*']", null)]
+    [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: .*.card.* }", null)]
+    public async Task A_rule_that_withholds_nothing_is_an_error_unless_it_is_a_wildcard(string rules, string? error)
+    {
+        await Server.ExecuteAsync("""
+            CREATE DATABASE IF NOT EXISTS w; CREATE TABLE IF NOT EXISTS w.users (id INT PRIMARY KEY, phone TEXT);
+            CREATE TABLE IF NOT EXISTS w.audit LIKE w.users
+            """);
+        await using Rig rig = await Rig.StartAsync(null);
+
+        Finding[] errors = [.. (await rig.CheckAsync(Rig.Source(Server) + rules)).Where(one => !one.IsWarning)];
+
+        Assert.Equal(error is null ? 0 : 1, errors.Length);
+        Assert.All(errors, one => Assert.Contains(error!, one.Reason, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("d1", "column.exclude.list", "ALTER TABLE users RENAME COLUMN card TO number", "users", "number")]
+    [InlineData("d2", "column.mask.with.3.chars", "RENAME TABLE users TO people", "people", "card")]
+    [InlineData(
+        "d3", "column.truncate.to.2.chars",
+        "CREATE TABLE _users_gho LIKE users; ALTER TABLE _users_gho CHANGE card number TEXT; "
+        + "RENAME TABLE users TO _users_del, _users_gho TO users", "users", "number")]
+    public async Task The_column_lists_of_a_connector_follow_renames(
+        string db, string setting, string ddl, string table, string column)
+    {
+        await using Rig rig = await StartConnectorAsync(db, $"{setting}: {db}.users.card");
+
+        await Server.ExecuteAsync($"USE {db}; {ddl}; INSERT {table} VALUES (2, 'secret')");
+
+        string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
+        Assert.StartsWith($"{db}.{table} would send {column} unmasked", reason, StringComparison.Ordinal);
+        await rig.ApplyAsync(ConnectorFile(db, $"{setting}: '{db}.users.card,{db}.{table}.{column}'"));
+        await rig.UntilAsync(_ => rig.Consumer.Changes[^1].Row?[0] is 2L);
+    }
+
+    [Fact]
+    public async Task A_list_that_is_rewritten_for_a_rename_still_protects_the_rows_before_it()
+    {
+        await using Rig rig = await StartConnectorAsync("e", "column.exclude.list: e.users.card");
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("USE e; INSERT users VALUES (2, 'secret'); ALTER TABLE users CHANGE card pan TEXT");
+
+        await rig.ApplyAsync(ConnectorFile("e", "column.exclude.list: e.users.pan"));
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
+        Assert.StartsWith("e.users would send card unmasked", reason, StringComparison.Ordinal);
+    }
+
+    private static bool? Evaluate(string condition, SqlValue value)
+    {
+        try
+        {
+            return SqlExpression.Parse(condition).IsTrue([value]);
+        }
+        catch (FormatException undecided) when (undecided.Message.Contains("BINARY", StringComparison.Ordinal))
+        {
+            return null;
+        }
+    }
+
+    private string ConnectorFile(string db, string setting) => Rig.Source(Server)
+        + $"debezium: {{ topic.prefix: p, database.include.list: {db}, include.schema.changes: false, {setting} }}";
+
+    private async Task<Rig> StartConnectorAsync(string db, string setting)
+    {
+        await Server.ExecuteAsync(
+            $"CREATE DATABASE {db}; USE {db}; CREATE TABLE users (id INT PRIMARY KEY, card TEXT); "
+            + "INSERT users VALUES (1, 'secret')");
+        Rig rig = await Rig.StartAsync(ConnectorFile(db, setting));
+        await rig.StoryAsync(1);
+        await rig.LiveAsync();
+        return rig;
+    }
+}
