@@ -8,12 +8,21 @@ internal sealed class ClientLog(ClientOptions options)
     private volatile string _last = "";
     private volatile Error? _fatal;
     private volatile bool _wasAnswered;
+    private volatile string? _refusedLogin;
+    private volatile string? _firstOfTransaction;
 
     /// <summary>Takes the time for which a broker throttles the client, on the thread that polls.</summary>
     public Action<TimeSpan> Throttled { get; set; } = static _ => { };
 
     /// <summary>After which the client sends nothing any more.</summary>
     public Error? Fatal => _fatal;
+
+    /// <summary>Why the brokers have refused the login since they last took messages; null if they have not.</summary>
+    public string? RefusedLogin => _refusedLogin;
+
+    /// <summary>What has made the transaction fail; null if it has not. Each later call only finds it in an invalid
+    /// state.</summary>
+    public string? FirstOfTransaction => _firstOfTransaction;
 
     /// <summary>What went wrong with a connection last, and what may help, after a space; or nothing.</summary>
     public string Hint => _last is not "" and var last
@@ -45,6 +54,7 @@ internal sealed class ClientLog(ClientOptions options)
     public void Take(Error error)
     {
         _fatal ??= error.IsFatal ? error : null;
+        _refusedLogin = error.Code is ErrorCode.Local_Authentication ? error.Reason : _refusedLogin;
         _last = error.Code is ErrorCode.Local_AllBrokersDown ? _last : error.Reason;
     }
 
@@ -55,12 +65,13 @@ internal sealed class ClientLog(ClientOptions options)
         {
             // Without the name of the thread.
             _last = line.Message.Split("]: ", 2)[^1];
+            _firstOfTransaction ??= line.Facility is "TXNERR" ? _last : null;
         }
     }
 
     /// <summary>The brokers have taken messages, so earlier errors are over, and the options fit the listener.
     /// </summary>
-    public void Answered() => (_last, _wasAnswered) = ("", true);
+    public void Answered() => (_last, _refusedLogin, _wasAnswered) = ("", null, true);
 
     private static bool IsClosedByBroker(string line) =>
         line.Contains("Disconnected", StringComparison.OrdinalIgnoreCase)

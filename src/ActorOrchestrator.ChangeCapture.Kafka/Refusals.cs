@@ -1,4 +1,3 @@
-using System.Text;
 using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Messages;
@@ -10,8 +9,6 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// <summary>Says what Kafka's errors mean for a feed, and what to do. Pure.</summary>
 internal static class Refusals
 {
-    private const int KeyCharsShown = 100;
-
     // librdkafka retries NOT_ENOUGH_REPLICAS until the message expires, and then reports only the timeout.
     private const string NotAcknowledged = "Kafka did not acknowledge the message in time. Look for a broker that is "
         + "down, a quota, a slow link, or fewer replicas in sync than min.insync.replicas requires.";
@@ -34,6 +31,9 @@ internal static class Refusals
         {
             ErrorCode.InvalidRecord when one.Message.Key is null => 0,
             ErrorCode.Local_PurgeQueue or ErrorCode.Local_PurgeInflight or ErrorCode.Local_State => 3,
+
+            // These follow from another message: an invalid record in the batch, or a failure of the transaction.
+            ErrorCode.Local_InvalidDifferentRecord or ErrorCode.InvalidTxnState => 3,
             _ => IsTimeOut(one.Failure) ? 2 : 1,
         });
         if (blamed?.Failure!.Code is not ErrorCode.InvalidTimestamp)
@@ -53,8 +53,8 @@ internal static class Refusals
     /// <param name="topics">Others that the feed has written to.</param>
     public static SinkException Of(Parcel parcel, FeedSpec feed, ClientLog log, IEnumerable<string> topics)
     {
-        Error error = log.Fatal ?? parcel.Failure!;
-        string message = $"message for {parcel.Topic} {KeyOf(parcel, feed)}";
+        Error error = log.Fatal is { Code: not ErrorCode.InvalidTxnState } fatal ? fatal : parcel.Failure!;
+        string message = $"message for {parcel.Topic} {KeyOf(parcel)}";
         string skip = SourceAdvice.Skip(feed.Name, parcel.Change.Origin);
         bool canBeCut = !parcel.IsCut && !parcel.Change.Table.Key.IsEmpty && !feed.IsOutbox
             && feed.Debezium is not ({ Key: AvroSpec } or { Value: AvroSpec });
@@ -89,7 +89,7 @@ internal static class Refusals
             _ when IsMissing(error) => new SinkException($"The {message} waits. {Missing(parcel.Topic, topics)}"),
             ErrorCode.TopicAuthorizationFailed or ErrorCode.ClusterAuthorizationFailed =>
                 new SinkException($"The {message} waits. {Denied(parcel.Topic)}"),
-            _ when IsTimeOut(error) => new SinkException($"The {message} waits. {NotAcknowledged}{log.Hint}"),
+            _ when IsTimeOut(error) => new SinkException($"The {message} waits. {TimedOut(log)}"),
             _ => new SinkException($"The {message} waits. {Of(error, log).Message}"),
         };
     }
@@ -103,7 +103,9 @@ internal static class Refusals
             "Another producer is using sink.transactional.id. If this repeats, give each feed its own id.",
         ErrorCode.NotEnoughReplicas or ErrorCode.NotEnoughReplicasAfterAppend =>
             "Fewer replicas are in sync than min.insync.replicas requires. Start the brokers that are down.",
-        ErrorCode.Local_MsgTimedOut => NotAcknowledged + log.Hint,
+        ErrorCode.InvalidTxnState or ErrorCode.Local_State when log.FirstOfTransaction is { } first =>
+            $"Kafka has failed the transaction: {first.TrimEnd('.')}.",
+        ErrorCode.Local_MsgTimedOut => TimedOut(log),
         _ => $"Kafka is not accepting messages: {(log.Fatal ?? error).Reason.TrimEnd('.')}.{log.Hint}",
     });
 
@@ -127,6 +129,10 @@ internal static class Refusals
         other.Length == topic.Length && !other.Equals(topic, StringComparison.Ordinal)
         && other.Replace('.', '_').Equals(topic.Replace('.', '_'), StringComparison.Ordinal));
 
+    private static string TimedOut(ClientLog log) => log.RefusedLogin is { } why
+        ? $"Kafka refuses the login: {why.TrimEnd('.')}. Check the user and its password or certificate."
+        : NotAcknowledged + log.Hint;
+
     private static string KeylessAdvice(Parcel parcel) => parcel switch
     {
         { IsWatermark: true } => "turn watermarks off with tidb-extension: false.",
@@ -135,9 +141,10 @@ internal static class Refusals
         _ => $"give {parcel.Change.Table} a primary key.",
     };
 
-    private static string KeyOf(Parcel parcel, FeedSpec feed) => parcel.Message.Key is { } key
-        ? "with the key " + (parcel is { Change.Row: { } row } && feed.Debezium is not null
-            ? ValueJson.KeyText(row, _ => true)
-            : string.Concat(Encoding.UTF8.GetString(key).EnumerateRunes().Take(KeyCharsShown)))
-        : "without a key";
+    private static string KeyOf(Parcel parcel) => parcel switch
+    {
+        { Message.Key: null } => "without a key",
+        { Change.Row: { } row } => $"with the key {ValueJson.KeyText(row, _ => true)}",
+        _ => "that is not a row",
+    };
 }

@@ -1,6 +1,7 @@
 using System.IO.Enumeration;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Running;
+using ActorOrchestrator.MySql.Schemas;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
@@ -9,7 +10,7 @@ internal sealed class ComparisonReport(FeedSpec spec)
 {
     private const int MaxFields = 30;
 
-    private readonly List<Finding> _keys = [];
+    private readonly List<Finding> _refusals = [];
     private readonly List<(string Topic, string Text)> _values = [];
     private readonly List<(string Topic, string Text)> _skipped = [];
 
@@ -18,12 +19,18 @@ internal sealed class ComparisonReport(FeedSpec spec)
     public SwitchResult Result => new(
         Records,
         [
-            .. _keys,
+            .. _refusals,
             .. Warnings(_values, SwitchCheck.ValuesDiffer, "The value schema differs in"),
             .. Warnings(_skipped, SwitchCheck.NotCompared, "The feed could not compare its messages with"),
         ]);
 
     public void Skip(string topic, string why) => _skipped.Add((topic, why));
+
+    /// <summary>No key of a topic that may have records was compared, so the feed could give its rows second keys.
+    /// </summary>
+    public void NotCompared(string topic, IEnumerable<QualifiedName> tables, string why) => Refuse(
+        SwitchCheck.NotCompared, $"The feed could not compare its keys with {topic}: {why}", tables,
+        GapKinds.UncomparedKeys);
 
     public void KeysDiffer(string topic, string how)
     {
@@ -33,7 +40,7 @@ internal sealed class ComparisonReport(FeedSpec spec)
             ? "The file accepts this."
             : "That breaks the order and the compaction of a row's records. Correct the settings, or accept it with "
                 + $"accept-key-changes: [{topic}].";
-        _keys.Add(new(SwitchCheck.KeysDiffer, $"In the topic {topic}, {how}. {advice}") { IsWarning = isAccepted });
+        _refusals.Add(new(SwitchCheck.KeysDiffer, $"In the topic {topic}, {how}. {advice}") { IsWarning = isAccepted });
     }
 
     /// <param name="tail">The topic.</param>
@@ -51,22 +58,42 @@ internal sealed class ComparisonReport(FeedSpec spec)
         }
 
         CompareKeys(tail, current);
-        string[] fields = [.. tables.SelectMany(ValueDifferences).Distinct(StringComparer.Ordinal)];
+        RecordPair[] latest = [.. tables.SelectMany(WithLatestSchema)];
+        string[] fields = [.. latest.SelectMany(pair => pair.ValueDifferences).Distinct(StringComparer.Ordinal)];
         if (fields is not [])
         {
             bool hasBoolean = fields.Any(one => one.Contains("type boolean in the topic", StringComparison.Ordinal));
             string advice = hasBoolean
-                ? " To keep a boolean, set declared-types: { DB.TABLE.COLUMN: BOOLEAN }."
+                ? $" To keep a boolean, set declared-types: {{ {BooleansOf(latest)} }}."
                 : " Check the converter's settings, or set declared-types for a JSON, REAL or binary text column.";
-            _values.Add((tail.Topic, $"{Described(fields)}.{advice}"));
+            QualifiedName[] changed = [.. latest.Where(pair => pair.ChangesType).Select(pair => pair.Row.Table.Id)];
+            if (changed is [])
+            {
+                _values.Add((tail.Topic, $"{Described(fields)}.{advice}"));
+            }
+            else
+            {
+                string text = $"The value schema differs in {tail.Topic}: {Described(fields)}.{advice}";
+                Refuse(SwitchCheck.ValuesDiffer, text, changed, GapKinds.ChangedTypes);
+            }
         }
     }
 
-    private static IEnumerable<string> ValueDifferences(IEnumerable<RecordPair> table)
+    private static IEnumerable<RecordPair> WithLatestSchema(IEnumerable<RecordPair> table)
     {
         RecordPair[] rows = [.. table.Where(pair => pair.Value.Payload is not null)];
-        return rows.Where(pair => pair.Value.DifferencesTo(rows[0].Value) is [])
-            .SelectMany(pair => pair.ValueDifferences);
+        return rows.Where(pair => pair.Value.DifferencesTo(rows[0].Value) is []);
+    }
+
+    private static string BooleansOf(RecordPair[] pairs)
+    {
+        IEnumerable<string> columns =
+            from pair in pairs
+            from column in pair.Row.Table.Columns
+            let subject = $"{column.Name} has type boolean in the topic"
+            where pair.ValueDifferences.Any(one => $".{one}".Contains($".{subject}", StringComparison.Ordinal))
+            select $"{pair.Row.Table}.{column.Name}: BOOLEAN";
+        return string.Join(", ", columns.Distinct(StringComparer.Ordinal).DefaultIfEmpty("DB.TABLE.COLUMN: BOOLEAN"));
     }
 
     private static IEnumerable<Finding> Warnings(List<(string Topic, string Text)> all, string code, string start) =>
@@ -86,6 +113,15 @@ internal sealed class ComparisonReport(FeedSpec spec)
         int highest = newer.Select(pair => pair.At.Partition.Value).DefaultIfEmpty().Max();
         return Enumerable.Range(1, highest)
             .Any(former => pairs.Skip(newer.Length).All(pair => pair.HasSamePartition(former)));
+    }
+
+    private void Refuse(string code, string text, IEnumerable<QualifiedName> tables, string kind)
+    {
+        QualifiedName[] open = [.. tables.Distinct().Where(table => !spec.Accept.Accepts(table, kind))];
+        string advice = open is []
+            ? "The file accepts this."
+            : $"To send anyway, add to the file: {spec.Accept.LineWith(open.Select(table => (table, kind)))}";
+        _refusals.Add(new Finding(code, $"{text} {advice}") { IsWarning = open is [] });
     }
 
     private void CompareKeys(TopicTail tail, RecordPair[] pairs)

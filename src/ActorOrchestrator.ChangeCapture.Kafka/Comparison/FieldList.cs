@@ -8,6 +8,9 @@ internal sealed class FieldList
 {
     private const int MaxChars = 120;
 
+    // The names say what a number means, such as milliseconds or microseconds.
+    private static readonly string[] TypeAttributes = ["type", "name", "connect.name", "logicalType"];
+
     private readonly Dictionary<string, string> _attributes = new(StringComparer.Ordinal);
     private readonly OrderedDictionary<string, FieldList> _fields = new(StringComparer.Ordinal);
 
@@ -69,6 +72,26 @@ internal sealed class FieldList
         {
             yield return $"{subject} has its fields in another order";
         }
+    }
+
+    /// <summary>Whether a consumer would get another type for a value. A field that only one side has is a column that
+    /// was added or dropped, unless they have no field in common.</summary>
+    public bool ChangesTypeTo(FieldList feed)
+    {
+        if (_attributes.Count is 0 || feed._attributes.Count is 0)
+        {
+            return false;
+        }
+
+        if (_fields.Count is 0 || feed._fields.Count is 0)
+        {
+            return TypeAttributes.Any(name => !string.Equals(
+                _attributes.GetValueOrDefault(name), feed._attributes.GetValueOrDefault(name),
+                StringComparison.Ordinal));
+        }
+
+        string[] common = [.. _fields.Keys.Where(feed._fields.ContainsKey)];
+        return common is [] || common.Any(name => _fields[name].ChangesTypeTo(feed._fields[name]));
     }
 
     private static string Shown(string name, string? value) => value switch

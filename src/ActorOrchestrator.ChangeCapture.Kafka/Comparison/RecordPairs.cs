@@ -38,6 +38,10 @@ internal sealed record RecordPair(
 
     public string[] ValueDifferences => field ??= Value.Payload is null ? [] : Value.DifferencesTo(FeedValue);
 
+    public bool ChangesType => Value.Payload is not null && FeedValue.Payload is not null
+        && (!Value.Format.Equals(FeedValue.Format, StringComparison.Ordinal)
+            || Value.Fields.ChangesTypeTo(FeedValue.Fields));
+
     public bool HasSamePartition(int partitions) => Hash is null || Hash % partitions == At.Partition.Value;
 }
 
@@ -47,7 +51,6 @@ internal sealed class RecordPairs(FeedSpec spec, TableLookup source) : IDisposab
     private readonly PartDecoder _keys = new(spec.Debezium!.Key, isKey: true);
     private readonly PartDecoder _values = new(spec.Debezium.Value, isKey: false);
     private readonly RowRules _rules = new(spec);
-    private readonly KeyComparison _comparison = new(spec);
     private readonly MessageWriter _writer = MessageWriter.For(spec);
     private readonly ChangeOrigin _origin =
         new(0, DateTimeOffset.UnixEpoch) { Connector = spec.Debezium.Connector ?? source.Connector };
@@ -134,7 +137,7 @@ internal sealed class RecordPairs(FeedSpec spec, TableLookup source) : IDisposab
         return new RecordPair(at, row, key, value, feedKey, feedValue)
         {
             IsSnapshotForm = isSnapshotForm,
-            KeyDifferences = [.. _comparison.Fields(key, feedKey, decoder)],
+            KeyDifferences = [.. KeyComparison.Fields(key, feedKey, decoder)],
             Hash = hashed is not null && message.Partition is null ? HashOf(hashed, sent[0]) : null,
             NeedsLookup = decoder.NeedsLookup,
             Event = decoder.EventOf(id is null ? null : Encoding.UTF8.GetString(id)),

@@ -35,9 +35,6 @@ internal sealed class RowDecoder(FeedSpec spec, ChangeTable table, ChangeTable s
         ? key.Payload as JsonObject ?? StructFields($"{key.Payload}")
         : new() { [_outbox.Key] = key.Payload?.DeepClone() };
 
-    public ChangeColumn? ColumnOf(string field) =>
-        table.Columns.FirstOrDefault(column => FieldName(column).Equals(field, StringComparison.Ordinal));
-
     public ChangeRow RowOf(RecordPart key, RecordPart value)
     {
         JsonObject keyFields = FieldsOf(key);

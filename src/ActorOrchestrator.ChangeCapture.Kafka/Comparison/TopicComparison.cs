@@ -43,7 +43,6 @@ internal sealed partial class TopicComparison(SinkContext context, ClientOptions
             .SelectMany(table => TopicsOf(table, existing), (table, topic) => (Topic: topic, Table: table))
             .ToLookup(route => route.Topic, route => route.Table, StringComparer.Ordinal);
         List<TopicMetadata> left = existing.FindAll(topic => routes.Contains(topic.Topic));
-        var empty = routes.Select(route => route.Key).ToHashSet(StringComparer.Ordinal);
         using var timeout = new CancellationTokenSource(TimeLimit, context.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         try
@@ -54,7 +53,6 @@ internal sealed partial class TopicComparison(SinkContext context, ClientOptions
                 if (tail is not { Records: [], Failure: null })
                 {
                     await CompareAsync(tail, routes[tail.Topic], pairs, either.Token).ConfigureAwait(false);
-                    empty.Remove(tail.Topic);
                 }
 
                 left.RemoveAt(0);
@@ -62,14 +60,8 @@ internal sealed partial class TopicComparison(SinkContext context, ClientOptions
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            left.ForEach(topic => _report.Skip(topic.Topic, "The time limit of the comparison was reached."));
-            empty.ExceptWith(left.Select(topic => topic.Topic));
-        }
-
-        // A feed that replaces no connector is expected to have no records.
-        foreach (string topic in Spec.Start is not null || _report.Records > 0 ? empty : [])
-        {
-            _report.Skip(topic, "No records were found.");
+            left.ForEach(topic =>
+                _report.NotCompared(topic.Topic, routes[topic.Topic], "The time limit of the comparison was reached."));
         }
 
         return _report.Result;
@@ -101,7 +93,7 @@ internal sealed partial class TopicComparison(SinkContext context, ClientOptions
 
         if (!Spec.IsOutboxTable(table))
         {
-            _report.Skip($"the topics of {table}", "With route.by.field, any topic can have its rows.");
+            _report.NotCompared($"the topics of {table}", [table], "With route.by.field, any topic can have its rows.");
             return [];
         }
 
@@ -154,8 +146,13 @@ internal sealed partial class TopicComparison(SinkContext context, ClientOptions
         // A tombstone does not name its table, but the delete before it does.
         pairs.RemoveAll(pair => pair.Value.Bytes is null && otherKeys.Exists(key => key.SequenceEqual(pair.Key.Bytes)));
 
-        // A record without a key among rows is a truncate.
-        if (tail.Failure is not null || otherKeys.Exists(key => key is not null || pairs is []))
+        // A record without a key among rows is a truncate. The pattern of an outbox also fits the topics of others.
+        bool hasOtherKeys = otherKeys.Exists(key => key is not null);
+        if (pairs is [] && (tail.Failure is not null || (hasOtherKeys && !tables.All(Spec.IsOutboxTable))))
+        {
+            _report.NotCompared(tail.Topic, tables, tail.Failure ?? "None of its last records is a row of this feed.");
+        }
+        else if (tail.Failure is not null || hasOtherKeys || (otherKeys.Count > 0 && pairs is []))
         {
             _report.Skip(tail.Topic, tail.Failure ?? "Records that are not rows of this feed were left out.");
         }

@@ -47,10 +47,32 @@ internal sealed class TopicTails : IAsyncDisposable
         TopicTail[] tails = [.. topics.Select(topic => new TopicTail(topic.Topic, topic.Partitions.Count))];
         Read(tails, RecordsPerPartition, cancel);
         Read(tails.Where(tail => tail is { Records: [], Failure: null }), WideWindow, cancel);
+        foreach (TopicTail unread in tails.Where(tail => tail is { Records: [], Failure: not null }))
+        {
+            cancel.ThrowIfCancellationRequested();
+            unread.Failure = IsEmpty(unread) ? null : unread.Failure;
+        }
+
         return tails;
     });
 
     public ValueTask DisposeAsync() => new(Blocking.RunAsync(_consumer.Dispose));
+
+    /// <summary>The offsets need only the permission Describe, which a login that may write has too.</summary>
+    private bool IsEmpty(TopicTail tail)
+    {
+        try
+        {
+            return tail.Partitions > 0 && Enumerable.Range(0, tail.Partitions)
+                .Select(partition => _consumer.QueryWatermarkOffsets(new(tail.Topic, partition), Limits.Connect))
+                .All(offsets => offsets.Low == offsets.High);
+        }
+        catch (KafkaException)
+        {
+            // The topic then counts as unread, and its failure is reported.
+            return false;
+        }
+    }
 
     private void Read(IEnumerable<TopicTail> tails, int window, CancellationToken cancel)
     {

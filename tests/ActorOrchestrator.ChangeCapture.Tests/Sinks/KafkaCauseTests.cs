@@ -95,6 +95,34 @@ public sealed class KafkaCauseTests
         Assert.False(refusal.IsFinal);
     }
 
+    [Theory]
+    [InlineData(ErrorCode.Local_InvalidDifferentRecord, ErrorCode.InvalidRecord)]
+    [InlineData(ErrorCode.InvalidTxnState, ErrorCode.TopicAuthorizationFailed)]
+    public void A_message_that_only_shares_the_failure_of_another_is_not_blamed(ErrorCode shared, ErrorCode cause)
+    {
+        Parcel[] round = [Failed(shared), Failed(cause), Failed(shared)];
+
+        Assert.Same(round[1], Refusals.Blame([.. round], DateTimeOffset.UnixEpoch));
+    }
+
+    [Fact]
+    public void A_known_cause_replaces_an_invalid_state_and_the_advice_for_a_timeout()
+    {
+        var context = new SinkContext(
+            WrittenLog.SpecOf("", "{ type: kafka, brokers: k }"), 1, () => true, TimeProvider.System, TimeSpan.Zero);
+        ClientLog fenced = new(new ClientOptions(context)), removed = new(new ClientOptions(context));
+        fenced.Take(new LogMessage("p", SyslogLevel.Error, "TXNERR", "[main]: Topic authorization failed"));
+        fenced.Take(new LogMessage("p", SyslogLevel.Error, "TXNERR", "[main]: an invalid state"));
+        fenced.Take(new Error(ErrorCode.InvalidTxnState, "an invalid state", isFatal: true));
+        removed.Take(new Error(ErrorCode.Local_Authentication, "SASL authentication error"));
+
+        Assert.EndsWith(Denied, TextOf(ErrorCode.TopicAuthorizationFailed, fenced), StringComparison.Ordinal);
+        Assert.EndsWith("authorization failed.", TextOf(ErrorCode.InvalidTxnState, fenced), StringComparison.Ordinal);
+        Assert.Matches("waits. Kafka refuses the login: SASL", TextOf(ErrorCode.Local_MsgTimedOut, removed));
+
+        string TextOf(ErrorCode code, ClientLog log) => Refusals.Of(Failed(code), context.Spec, log, []).Message;
+    }
+
     [Fact]
     public void A_rejected_timestamp_is_blamed_on_the_event_in_the_future()
     {
@@ -144,7 +172,7 @@ public sealed class KafkaCauseTests
         SinkException keyless = await RefusedAsync(rig.Open(), Row(1, "a", "u", hasKey: false));
 
         Assert.StartsWith(
-            """AO-CAP-8202  The message for f.shop.t with the key {"id":2} has 2015 bytes.""", $"{large.Finding}",
+            "AO-CAP-8202  The message for f.shop.t with the key (id = 2) has 2015 bytes.", $"{large.Finding}",
             StringComparison.Ordinal);
         Assert.StartsWith(
             "AO-CAP-8201  Kafka rejected a message for f.shop.u without a key, as a compacted topic does.",
@@ -251,4 +279,6 @@ public sealed class KafkaCauseTests
 
         Assert.Equal($$"""{"id":"{{written}}"}""", Encoding.UTF8.GetString(parcel.Message.Key!));
     }
+
+    private static Parcel Failed(ErrorCode code) => new(new("f.shop.t", [1], [], []), Row(1, "a")) { Failure = code };
 }

@@ -104,12 +104,13 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
 
         string found = await CompareAsync(rig, FileOf("h", Bare + Unwrap));
 
-        Assert.DoesNotMatch(@"h\.fine|topic p.h.(altered|grown|typed)", found);
+        Assert.DoesNotMatch(@"h\.(fine|absent)|topic p.h.(altered|grown|typed)", found);
         Assert.All(
             [
                 "p.h.moved, the key at offset 0 of partition 1 would go to partition 3",
-                "p.h.typed: paid has type boolean in the topic, type number in the feed", "p.h.altered: Older records",
-                "p.h.absent: No records", "p.h.junk, the feed would write another key", "p.h.unit, none of the last",
+                "error AO-CAP-8212", "p.h.typed: paid has type boolean in the topic, type number in the feed",
+                "set declared-types: { h.typed.paid: BOOLEAN }", "p.h.altered: Older records",
+                "p.h.junk, the feed would write another key", "p.h.unit, none of the last",
             ],
             text => Assert.Contains(text, found, StringComparison.Ordinal));
     }
@@ -143,23 +144,35 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
     }
 
     [Fact]
-    public async Task A_refusal_names_the_field_and_shows_both_values_unless_the_column_is_masked()
+    public async Task A_refusal_names_the_field_and_quotes_no_value()
     {
         await Server.ExecuteAsync($"CREATE DATABASE v; CREATE TABLE v.t {AmountAndTime}");
-        await Server.ExecuteAsync("CREATE DATABASE w; CREATE TABLE w.t (card VARCHAR(20) PRIMARY KEY)");
         await WriteAsync(("v.t", "{'amount':'-11.00','since':'2027-01-02T02:57:43.640Z'}", null, null));
-        await WriteAsync(("w.t", "{'card':'4111'}", null, null));
         await using Rig rig = await Rig.StartAsync(null);
 
-        string shown = await CompareAsync(rig, FileOf("v", Bare));
-        string masked = await CompareAsync(
-            rig,
-            $"{FileOf("w", Bare)}columns: [{{ table: w.t, hash: [card] }}]\nhash-key: {Rig.Secret(new('k', 32))}");
+        string found = await CompareAsync(rig, FileOf("v", Bare));
 
-        Assert.Contains(
-            ": amount is \"-11.00\" in the topic, and \"AA==\" in the feed;", shown, StringComparison.Ordinal);
-        Assert.Contains(": card has another value in the topic than in the feed;", masked, StringComparison.Ordinal);
-        Assert.DoesNotContain("4111", masked, StringComparison.Ordinal);
+        Assert.Contains(": amount has another value in the topic than in the feed;", found, StringComparison.Ordinal);
+        Assert.DoesNotContain("11.00", found, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_value_that_would_change_its_type_holds_a_new_feed_back_and_another_column_does_not()
+    {
+        await Server.ExecuteAsync("""
+            CREATE DATABASE y; CREATE TABLE y.t (id INT PRIMARY KEY, paid BOOLEAN); INSERT y.t VALUES (1, 1);
+            CREATE TABLE y.wider (id INT PRIMARY KEY, added INT)
+            """);
+        await WriteAsync(("y.t", "{'id':1}", "{'id':1,'paid':true}", null));
+        await WriteAsync(("y.wider", "{'id':1}", "{'id':1,'dropped':true}", null));
+        string file = FileOf("y", Bare + Unwrap);
+        await using Rig rig = await Rig.StartAsync(file, capture => capture.AddKafka());
+
+        FeedView failed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || feed.Changes > 0);
+        Assert.Equal("AO-CAP-8212", failed.Code);
+        await rig.ApplyAsync(file + failed.Reason!.Split("add to the file: ")[1]);
+
+        await rig.UntilAsync(feed => feed.Changes is 1);
     }
 
     [Fact]
@@ -189,16 +202,23 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
     }
 
     [Fact]
-    public async Task Without_the_Read_permission_it_says_that_it_could_not_compare()
+    public async Task Without_the_Read_permission_only_an_empty_topic_or_the_file_lets_the_feed_pass()
     {
         await Server.ExecuteAsync("CREATE DATABASE r; CREATE TABLE r.t (id INT); CREATE TABLE r.u LIKE r.t");
         await using var denying = new TestBroker();
         denying.With(state => state.Create("p.r.t"));
         await using Rig rig = await Rig.StartAsync(null);
+        string file = FileOf("r", "", denying.Address);
+        Assert.Equal("0", await CompareAsync(rig, file));
 
-        Assert.Matches(
-            "^0 warning AO-CAP-8213.*p.r.t: .*Read permission",
-            await CompareAsync(rig, FileOf("r", "", denying.Address)));
+        var config = new ProducerConfig { BootstrapServers = denying.Address, EnableIdempotence = true };
+        using IProducer<string, string> producer = new ProducerBuilder<string, string>(config).Build();
+        await producer.ProduceAsync("p.r.t", new() { Key = "1", Value = "{}" });
+
+        string found = await CompareAsync(rig, file);
+        Assert.Matches("^0 error AO-CAP-8213.*p.r.t: .*Read permission", found);
+        Assert.StartsWith(
+            "0 warning", await CompareAsync(rig, file + found.Split("add to the file: ")[1]), StringComparison.Ordinal);
         Assert.Equal(1, denying.With(state => state.Topics.Count));
     }
 

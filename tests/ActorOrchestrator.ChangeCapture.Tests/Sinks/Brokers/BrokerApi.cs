@@ -87,10 +87,12 @@ internal sealed class BrokerApi(BrokerState state, int[] ports, WireReader asked
 
     private WireWriter ListOffsets()
     {
+        const long Earliest = -2;
         _ = asked.Int32();
         var topics = asked.Array(() => (Name: asked.Text(), Parts: asked.Array(() => (asked.Int32(), asked.Int64()))));
         return answer.Array(topics, topic => answer.Text(topic.Name)
-            .Array(topic.Parts, part => answer.Int32(part.Item1).Int16(0).Int64(-1).Int64(1)));
+            .Array(topic.Parts, part => answer.Int32(part.Item1).Int16(0).Int64(-1)
+                .Int64(part.Item2 is Earliest ? 0 : state.Records.Count)));
     }
 
     private WireWriter CreateTopics()
