@@ -22,18 +22,18 @@ public sealed class MySqlSourceTests(SourceServers servers)
     }
 
     [Fact]
-    public async Task What_sql_cannot_write_into_a_document_keeps_its_text_and_is_warned_of()
+    public async Task What_sql_cannot_write_into_a_document_stops_the_task_and_keeps_its_text_once_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, """
             CREATE TABLE t (id INT PRIMARY KEY, b BLOB, j JSON);
             INSERT INTO t VALUES (1, x'cafe', JSON_ARRAY(b, TIME'100:00:00'))
             """);
+        await subtask.AcceptAsync("inexact-values", "`j` hold");
         await subtask.CatchUpAsync();
 
         await subtask.WriteAsync("INSERT INTO t SELECT 2, b, j FROM t");
 
         await subtask.AssertEqualAsync("SELECT j FROM t");
-        Assert.Contains(subtask.Status.Warnings, one => one.Contains("`j` hold", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -184,8 +184,10 @@ internal sealed class ColumnCodec
 
         if (OpaqueValues.LacksLiteral(text))
         {
-            _scope.Warn($"Documents in {_table}.{Quoted.Write(Name)} hold bytes of a BLOB, BINARY or BIT column, or a "
-                + "TIME of 32 hours or more. SQL cannot write those, so they arrive as the strings that SELECT shows.");
+            _scope.RequireInexact(
+                _table,
+                $"Documents in {_table}.{Quoted.Write(Name)} hold bytes of a BLOB, BINARY or BIT column, or a TIME of "
+                + "32 hours or more. SQL cannot write those, so they would arrive as the strings that SELECT shows.");
         }
 
         return Cell.Of(new TypedDocument(text, opaque).Json).As(CellKind.Json);

@@ -87,7 +87,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
         if (await new ErrantSearch(source.Session).WarningAsync(from, note.ServerId, stop).ConfigureAwait(false)
             is { } errant)
         {
-            scope.Warn($"{scope.Server.Address}: {errant}");
+            scope.Errant = $"{scope.Server.Address}: {errant}";
             scope.Gaps |= LogGaps.Errant;
         }
 

@@ -51,6 +51,7 @@ internal sealed class MySqlSource(
     {
         Hindrance = _log?.Hindrance ?? "",
         BinlogRetention = _scope.BinlogRetention,
+        Unlogged = _log is null ? null : _scope.UnloggedAt(_log.Position),
         Warnings =
         [
             .. _blocked?.Warnings ?? [], .. _validator?.Warnings ?? [], .. _scope.Warnings,

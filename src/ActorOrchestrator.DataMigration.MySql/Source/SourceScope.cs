@@ -25,6 +25,7 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     private ImmutableArray<string> _warnings = [];
     private ImmutableArray<string> _findings = [];
+    private readonly TaskGaps _accepted = new(context.Config);
     private int _scans;
 
     public SubtaskConfig Config => context.Config;
@@ -35,6 +36,9 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public ImmutableArray<string> Warnings =>
         [.. _findings, .. new[] { CascadeWarning }.OfType<string>(), .. GapWarnings(), .. _warnings];
+
+    /// <summary>Names the errant transactions that this connection has skipped; null for none.</summary>
+    public string? Errant { get; set; }
 
     /// <summary>As the server has last reported it.</summary>
     public TimeSpan? BinlogRetention { get; set; }
@@ -143,12 +147,34 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
         }
     }
 
+    /// <summary>See <see cref="SourceProgress.Unlogged"/>. A gap counts once the position has it, which is at the end
+    /// of its transaction. A task that stopped earlier would forget it.</summary>
+    public string? UnloggedAt(LogPosition position) =>
+        Gaps is LogGaps.None || ResumeNote.Of(position, this).Gaps is LogGaps.None
+            ? null
+            : string.Join(' ', [.. Gaps.HasFlag(LogGaps.Filtered) ? _findings : [], .. GapWarnings()]);
+
+    /// <summary>Stops before values that the target cannot get exactly, unless the task accepts that.</summary>
+    /// <exception cref="RunnerException">AO-WRK-4245.</exception>
+    public void RequireInexact(TableName table, params IEnumerable<string> problems)
+    {
+        if (problems.FirstOrDefault() is { } problem && !_accepted.Accepts(table, TaskGaps.InexactValues))
+        {
+            throw _accepted.Stop([table], TaskGaps.InexactValues, problem);
+        }
+    }
+
     private IEnumerable<string> GapWarnings()
     {
         if (Gaps.HasFlag(LogGaps.Filtered))
         {
             yield return "Since the copy, binlog-do-db, binlog-ignore-db or replicate-* has kept tables of the task "
                 + $"out of the binlog. If they were changed meanwhile, {StartOver}";
+        }
+
+        if (Errant is not null)
+        {
+            yield return Errant;
         }
 
         if (Gaps.HasFlag(LogGaps.Errant))

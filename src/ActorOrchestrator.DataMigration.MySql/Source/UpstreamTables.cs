@@ -204,6 +204,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         }
 
         scope.Warn(ColumnWarnings.OfShown(table, definition.Schema));
+        scope.RequireInexact(table, ColumnWarnings.OfZones(table, definition.Schema));
         return definition;
     }
 

@@ -38,7 +38,8 @@ internal sealed class LaneWriter(CheckpointStore store)
         {
             // An earlier row that is missing may be the cause.
             Check(work, sent[..refused], answers);
-            throw RowErrors.Refused(sent[refused].Statement.Row, sent[refused].Statement.Group.Shape.Table, failure);
+            RowStatement statement = sent[refused].Statement;
+            throw RowErrors.Refused(statement.Row, statement.Group.Shape.Table, failure, work.Batch.IsLoad);
         }
 
         await store.CheckFenceAsync(work.Session, answers[work.Fence.Length - 1].Found, work.Batch.Follows, stop)
@@ -77,10 +78,12 @@ internal sealed class LaneWriter(CheckpointStore store)
         bool IsComputed(string[] warning) => warning[0] is "Note" && statement.Group.Shape.Table.Columns.Any(
             column => column.IsGenerated && (warning[2].Contains($"column '{column.Name}' at", StringComparison.Ordinal)
                 || warning[2].Contains($".{column.Sql} at", StringComparison.Ordinal)));
-        string[] warnings = [.. aboutValues.Where(one => !IsComputed(one)).Select(one => one[2])];
-        if (warnings.Distinct(StringComparer.Ordinal).Skip(statement.ErrorValues).Any())
+        string[][] warnings = [.. aboutValues.Where(one => !IsComputed(one))];
+        if (warnings.DistinctBy(one => one[2], StringComparer.Ordinal).Skip(statement.ErrorValues).Any())
         {
-            throw RowErrors.Misfit(statement.Row, string.Join("; ", warnings));
+            IEnumerable<string> texts =
+                warnings.Select(one => RowValues.OfRow((int)TargetSession.Number(one[1]), one[2]));
+            throw RowErrors.Misfit(statement.Row, string.Join("; ", texts));
         }
     }
 

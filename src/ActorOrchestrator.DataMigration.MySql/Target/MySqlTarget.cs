@@ -12,12 +12,16 @@ namespace ActorOrchestrator.DataMigration.MySql.Target;
 /// on what an earlier connection was doing.</remarks>
 internal sealed class MySqlTarget : IServerTarget
 {
+    /// <summary>For one transaction. Each may scan the table, since no index begins with a route's column.</summary>
+    private const int DeletedRowsMost = 100_000;
+
     private readonly DatabaseServer _server;
     private readonly CheckpointStore _store;
     private readonly Lanes _lanes;
     private readonly BatchWriter _writer;
     private readonly DdlExecutor _ddls;
     private readonly RepairMarks _repairs;
+    private long _number;
 
     public MySqlTarget(ConnectorContext context)
     {
@@ -62,6 +66,7 @@ internal sealed class MySqlTarget : IServerTarget
             }
 
             await _writer.CommitAsync(prepared).ConfigureAwait(false);
+            _number = batch.Follows + 1;
         });
 
     public async ValueTask<ImmutableArray<string>> GetWarningsAsync(
@@ -104,9 +109,25 @@ internal sealed class MySqlTarget : IServerTarget
         }
         catch (DdlException)
         {
-            return null; // Its warning then stays, and the next DDL for the table reports the cause.
+            return null; // Its shard then keeps waiting, and the next DDL for the table reports the cause.
         }
     }
+
+    public ValueTask DeleteRowsAsync(
+        TableName table, ImmutableArray<(string Name, string Value)> columns, CancellationToken stop) =>
+        ExplainedAsync(async () =>
+        {
+            IEnumerable<string> conditions =
+                columns.Select(column => $"{Quoted.Write(column.Name)}={Quoted.Text(column.Value)}");
+            string delete = $"DELETE FROM {table} WHERE {string.Join(" AND ", conditions)} LIMIT {DeletedRowsMost}";
+            for (long deleted = DeletedRowsMost; deleted == DeletedRowsMost;)
+            {
+                await _store.HoldAsync(_lanes[0], _number, stop).ConfigureAwait(false);
+                await _lanes[0].QueryWithoutLimitAsync(delete, stop).ConfigureAwait(false);
+                deleted = await _lanes[0].NumberAsync("SELECT ROW_COUNT()", stop).ConfigureAwait(false);
+                await _lanes[0].ExecuteAsync("COMMIT", stop).ConfigureAwait(false);
+            }
+        });
 
     public async ValueTask<bool> IsSharedAsync(
         TableName table, IEnumerable<string> exceptSources, CancellationToken stop)

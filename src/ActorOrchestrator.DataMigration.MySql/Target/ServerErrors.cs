@@ -33,9 +33,9 @@ internal static class ServerErrors
 
     public static Trouble Classify(Exception failure) => Classify(NumberOf(failure), TextOf(failure));
 
-    /// <summary>What the server has said, or else what went wrong on the way.</summary>
-    public static string TextOf(Exception failure) =>
-        failure is BinlogException own ? own.ServerText ?? own.Detail : failure.Message;
+    /// <summary>What the server has said, without values of rows, or else what went wrong on the way.</summary>
+    public static string TextOf(Exception failure) => RowValues.OfStatement(
+        NumberOf(failure), failure is BinlogException own ? own.ServerText ?? own.Detail : failure.Message);
 
     /// <summary>Whether the statement is at fault, and not the state of the server.</summary>
     public static bool IsRefusal(Exception failure) =>

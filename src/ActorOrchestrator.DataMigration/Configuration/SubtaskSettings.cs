@@ -62,11 +62,15 @@ public sealed record SubtaskSettings : Stored
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AutoRecopy { get; init; }
 
-    /// <summary>Whether a merged table loses the rows of a shard that is truncated, dropped or renamed. The task then
-    /// copies it again from the remaining shards. Otherwise the rows stay, with a warning.</summary>
-    /// <value>The default is false. In a file: <c>follow-shards: true</c>.</value>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool FollowShards { get; init; }
+    /// <summary>Whether a merged table loses the rows of a shard that is truncated, dropped or renamed, or keeps them.
+    /// </summary>
+    /// <value>The default is null: the task stops before such a statement. In a file: <c>follow-shards</c>.</value>
+    public bool? FollowShards { get; init; }
+
+    /// <summary>The kinds of gaps that do not stop the task, for each <c>schema.table</c> of the source. The names can
+    /// have wildcards.</summary>
+    /// <value>The default is null: none. In a file: <c>accept: { shop.items: [earlier-rows] }</c>.</value>
+    public IReadOnlyDictionary<string, ImmutableArray<string>>? Accept { get; init; }
 
     /// <summary>Whether a run of gh-ost or pt-online-schema-change becomes an ALTER of the real table.</summary>
     /// <value>The default is false.</value>

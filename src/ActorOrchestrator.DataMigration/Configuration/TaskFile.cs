@@ -16,7 +16,7 @@ internal static class TaskFile
         "ignore-checking-items", "timezone", "online-ddl", "online-ddl-scheme", "shadow-table-rules",
         "trash-table-rules", "enable-heartbeat", "heartbeat-update-interval", "heartbeat-report-interval",
         "clean-dump-file", "ansi-quotes", "remove-meta", "collation_compatible", "experimental", "description",
-        "auto-recopy", "follow-shards",
+        "auto-recopy", "follow-shards", "accept",
     };
 
     /// <summary>The same for instances.</summary>

@@ -14,6 +14,10 @@ internal interface IServerTarget : ITarget
     /// <returns>Null if there is no such table, or if its definition cannot be read.</returns>
     ValueTask<TableSchema?> GetSchemaAsync(TableName table, CancellationToken stop);
 
+    /// <summary>Deletes the rows that have these values, in fenced transactions and without cascades.</summary>
+    ValueTask DeleteRowsAsync(
+        TableName table, ImmutableArray<(string Name, string Value)> columns, CancellationToken stop);
+
     /// <summary>Whether the checkpoint of another subtask names the table, even of one that was stopped.</summary>
     /// <param name="exceptSources">Sources of this task that do not count.</param>
     ValueTask<bool> IsSharedAsync(TableName table, IEnumerable<string> exceptSources, CancellationToken stop);

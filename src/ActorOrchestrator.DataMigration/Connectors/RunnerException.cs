@@ -32,4 +32,11 @@ public sealed class RunnerException(string code, string message, bool isPassing 
 
     /// <summary>The table of the target that a definition or a row does not fit.</summary>
     internal TableName? Misfit { get; init; }
+
+    /// <summary>For a duplicate key in <see cref="Misfit"/>: the row's position, and the message without advice.
+    /// </summary>
+    internal (LogPosition Position, string Fact)? Duplicate { get; init; }
+
+    /// <summary>The source's table whose rows differ in the target; null if that is not the problem.</summary>
+    internal TableName? Differing { get; init; }
 }

@@ -21,6 +21,9 @@ public sealed record SourceProgress
     /// <summary>Sentences that an operator should read. The status shows the first 10.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
+    /// <summary>Why the log that was read may lack changes of any table; null if nothing says so.</summary>
+    internal string? Unlogged { get; init; }
+
     /// <summary>How long the source keeps its binlog; null if that is unlimited or unknown.</summary>
     internal TimeSpan? BinlogRetention { get; init; }
 }

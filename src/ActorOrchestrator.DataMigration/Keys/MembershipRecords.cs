@@ -81,7 +81,7 @@ internal sealed record Remains(TableName Target, RemainsFate Fate, string Cause)
 [JsonConverter(typeof(KebabEnum<RemainsFate>))]
 internal enum RemainsFate
 {
-    /// <summary>They stay, with a warning.</summary>
+    /// <summary>They stay, if <c>follow-shards</c> is false.</summary>
     Kept,
 
     /// <summary>A setting of the task has the table copied again, unless that would lose rows.</summary>

@@ -22,6 +22,12 @@ internal sealed record ShardSourceRecord(int Tables) : Stored
     public int Outsiders { get; init; }
 
     public ImmutableArray<Remains> Remains { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Identifies the duplicate key that it cannot get past; null for none.</summary>
+    public string? Collision { get; init; }
+
+    /// <summary>The collisions of other sources for which it has applied all that it can; null for none.</summary>
+    public ImmutableArray<string>? Answered { get; init; }
 }
 
 /// <summary>One upstream table of a subtask.</summary>
@@ -151,6 +157,11 @@ internal sealed record OptimistOperation(
     /// <summary>Whether the table is behind its DDLs.</summary>
     [JsonIgnore]
     public bool IsCarriedOut => Done && Stage is ConflictStage.None or ConflictStage.Unlocked;
+
+    /// <summary>Whether its table has statements to execute in the target, and has not acknowledged them.</summary>
+    [JsonIgnore]
+    public bool IsOpenOrder =>
+        this is { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked, Ddls.IsEmpty: false };
 }
 
 /// <summary>How far a dropped column is dropped.</summary>

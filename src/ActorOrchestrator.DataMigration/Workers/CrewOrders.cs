@@ -43,6 +43,9 @@ internal sealed record SubtaskOrder(long Epoch, SubtaskConfig Config, bool IsPau
     /// </summary>
     public ImmutableArray<DdlAnswer> Answers { get; init; } = [];
 
+    /// <summary>Of a merge between servers.</summary>
+    public OtherSources Others { get; init; } = OtherSources.None;
+
     /// <summary>What it does with the copy of the source's log. Something else needs a new runner.</summary>
     public RelayUse Relay { get; init; }
 

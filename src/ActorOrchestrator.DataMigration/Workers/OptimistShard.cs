@@ -1,11 +1,15 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers;
 
 /// <summary>What a worker says and hears about DDLs in optimistic mode.</summary>
 internal static class OptimistShard
 {
+    /// <summary>Stands for the operation of a table that parks without an answer.</summary>
+    private const long NoOperation = long.MaxValue;
+
     public static ImmutableArray<DdlAnswer> Speak(WorkerTick work, ShardId shard, RunnerStatus runner)
     {
         var answers = ImmutableArray.CreateBuilder<DdlAnswer>();
@@ -15,18 +19,12 @@ internal static class OptimistShard
             answers.AddRange(Settle(work, shard, runner, ddl));
         }
 
-        foreach (TableName parked in runner.Parked.Keys)
-        {
-            // Whatever was decided later than to leave the table ends that: it is read again, and asks again.
-            if (Find(work, shard, parked).Operation is not { } operation
-                || (operation.Value.Stage is ConflictStage.Resolved && !AwaitsExecutor(work, shard, operation.Value))
-                || operation.Value is { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked })
-            {
-                answers.Add(new DdlAnswer.Unpark(parked));
-            }
-        }
-
+        answers.AddRange(
+            from parked in runner.Parked.Keys
+            where IsFreed(work, shard, runner, parked)
+            select new DdlAnswer.Unpark(parked));
         ForgetRedirects(work, shard, runner);
+        CloseSkipped(work, shard, runner);
         return answers.DrainToImmutable();
     }
 
@@ -57,7 +55,7 @@ internal static class OptimistShard
 
         if (now.Operation is not { } operation || !isAnswered)
         {
-            return []; // Not answered yet. To say it again would only put the answer off.
+            return Await(work, shard, ddl); // Not answered yet. To say it again would only put the answer off.
         }
 
         if (operation.Value.Done)
@@ -98,8 +96,65 @@ internal static class OptimistShard
             ConflictStage.Detected or ConflictStage.Error
                 when !isStrict && ShardLeads.IsAnyBehind(work, shard, runner) =>
                 [new DdlAnswer.Park(ddl.Position, revision)],
-            _ => [],
+            _ => Await(work, shard, ddl),
         };
+    }
+
+    /// <summary>A source that went back in its log can meet a DDL before the one that it was told to execute. The
+    /// answer may wait for that very order, so the table parks, and the source reads on.</summary>
+    private static DdlAnswer[] Await(WorkerTick work, ShardId shard, DdlWait ddl) =>
+        OwesOrder(work, shard, ddl.Table) ? [new DdlAnswer.Park(ddl.Position, NoOperation)] : [];
+
+    private static bool OwesOrder(WorkerTick work, ShardId shard, TableName except) =>
+        work.Snapshot.Entries(work.Keys.OptimistOperations, shard.Task, shard.Source)
+            .Any(one => one.Value.Value.IsOpenOrder && one.Key != TableKeeping.IdOf(shard, except));
+
+    /// <summary>Whatever was decided later than to park a table ends that: it is read again, and asks again.</summary>
+    private static bool IsFreed(WorkerTick work, ShardId shard, RunnerStatus runner, TableName parked)
+    {
+        (Lookup<OptimistInfo>.Found? info, Lookup<OptimistOperation>.Found? told) = Find(work, shard, parked);
+        if (told?.Value is { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked })
+        {
+            return true;
+        }
+
+        if (OwesOrder(work, shard, parked))
+        {
+            return false;
+        }
+
+        if (told is null || told.Value.Stage is ConflictStage.Resolved)
+        {
+            return told is null || !AwaitsExecutor(work, shard, told.Value);
+        }
+
+        bool hasHeardAnswer = told.Value.Done && !(info?.State.ModRevision > told.State.ModRevision);
+        return !hasHeardAnswer && runner.Ddl is not { Operation: > 0 };
+    }
+
+    /// <summary>An operator can skip a statement that the target has refused. Its order would block the lock forever.
+    /// </summary>
+    private static void CloseSkipped(WorkerTick work, ShardId shard, RunnerStatus runner)
+    {
+        if (work.Snapshot.ValueOf(work.Keys.Statements, new SubtaskId(shard.Source, shard.Task)) is not { } replaced
+            || !LogPosition.TryParse(runner.Position, out LogPosition cursor))
+        {
+            return;
+        }
+
+        foreach ((ShardTableId id, Lookup<OptimistInfo>.Found info) in
+            work.Snapshot.Entries(work.Keys.OptimistInfos, shard.Task, shard.Source))
+        {
+            var table = new TableName(id.Schema, id.Table);
+            if (work.Snapshot.ValueOf(work.Keys.OptimistOperations, id) is { IsOpenOrder: true }
+                && LogPosition.TryParse(info.Value.Position, out LogPosition at) && at <= cursor
+                && replaced.Replaced.At(at) is not null && runner.Ddl?.Table != table
+                && !runner.Parked.ContainsKey(table))
+            {
+                work.Write(work.Working(shard, $"skipped/{table}")
+                    .Mutate(work.Keys.OptimistOperations, id, old => Done(old, redirect: false)));
+            }
+        }
     }
 
     /// <summary>Whether a redirected table would get no answer yet, because another one has to execute the DDL first.
@@ -131,7 +186,8 @@ internal static class OptimistShard
         WorkerTick work, ShardId shard, RunnerStatus runner, DdlWait ddl, Correspondence now)
     {
         // A redirect that came meanwhile is not what was carried out: the table is parked, and it frees it.
-        if (now.Operation is not { Value: { Done: false, Stage: not ConflictStage.Resolved } })
+        if (ddl.Operation is NoOperation
+            || now.Operation is not { Value: { Done: false, Stage: not ConflictStage.Resolved } })
         {
             return [new DdlAnswer.Proceed(ddl.Position)];
         }

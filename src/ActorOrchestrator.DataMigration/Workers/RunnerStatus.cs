@@ -51,6 +51,12 @@ internal sealed record RunnerStatus
     public ImmutableSortedDictionary<TableName, string> Parked { get; init; } =
         ImmutableSortedDictionary<TableName, string>.Empty;
 
+    /// <inheritdoc cref="ShardSourceRecord.Collision"/>
+    public string? Collision { get; init; }
+
+    /// <inheritdoc cref="ShardSourceRecord.Answered"/>
+    public ImmutableArray<string>? Answered { get; init; }
+
     /// <summary>Forced schemas that it has taken, by their revisions.</summary>
     public ImmutableArray<long> Forced { get => field.IsDefault ? [] : field; init; }
 

@@ -28,6 +28,7 @@ internal sealed class SubtaskActor : ReceiveActor, IWithTimers
     {
         (_id, _runner, _client) = (id, runner, new RunnerClient(runner));
         _drive = new SubtaskDrive(runner, order, time);
+        runner.Hear(order);
         Receive<GoOn>(next =>
         {
             _drive.Take(next.Order);

@@ -88,6 +88,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         if (outcome is StepOutcome.Failed failed)
         {
             _failures = _failed is null ? 1 : _failures + 1;
+            _pause = failed.RetryAfter ?? _pause;
             (_failed, _lastPause) = (failed, _pause);
             _notBefore = Now + _pause;
             _pause = _pause * 2 < LastPause ? _pause * 2 : LastPause;

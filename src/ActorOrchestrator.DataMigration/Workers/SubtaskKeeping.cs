@@ -31,6 +31,7 @@ internal static class SubtaskKeeping
                 Forced = [.. ForcedKeeping.Of(work, new ShardId(id.Task, id.Source))],
                 CopyOrder = CopyOrderOf(work, id),
                 Answers = answers,
+                Others = config.Value.HasMembership ? new(work.Keys, work.Snapshot, id) : OtherSources.None,
                 Relay = relay,
                 EpochOffset = epochOffset,
                 StartRevision = stage.State.CreateRevision,

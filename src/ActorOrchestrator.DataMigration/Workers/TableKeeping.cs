@@ -45,6 +45,9 @@ internal static class TableKeeping
             IsAsking = runner.IsAsking,
             Outsiders = runner.Tables.Values.Count(table => table.IsOutside),
             Remains = runner.Remains,
+            Collision = runner.Collision,
+            // A source that waits in a lock may be waiting for the one that has collided.
+            Answered = runner.Ddl is { Operation: 0 } ? CollisionsOf(work, shard) : runner.Answered,
         };
         bool isMarked = work.Snapshot.ValueOf(work.Keys.ShardSources, shard) is { } told && IsSame(told, marker);
         if (changes.Length == 0 && !isMarked)
@@ -92,5 +95,17 @@ internal static class TableKeeping
     private static bool IsSame(ShardSourceRecord one, ShardSourceRecord other) =>
         (one.Tables, one.Ticket, one.IsAsking, one.Outsiders)
             == (other.Tables, other.Ticket, other.IsAsking, other.Outsiders)
-        && one.Targets.SequenceEqual(other.Targets) && one.Remains.SequenceEqual(other.Remains);
+        && one.Targets.SequenceEqual(other.Targets) && one.Remains.SequenceEqual(other.Remains)
+        && string.Equals(one.Collision, other.Collision, StringComparison.Ordinal)
+        && (one.Answered ?? []).SequenceEqual(other.Answered ?? [], StringComparer.Ordinal);
+
+    private static ImmutableArray<string>? CollisionsOf(WorkerTick work, ShardId shard)
+    {
+        ImmutableArray<string> all =
+        [
+            .. work.Snapshot.Entries(work.Keys.ShardSources, shard.Task)
+                .Select(source => source.Value.Value.Collision).OfType<string>(),
+        ];
+        return all.IsEmpty ? null : all;
+    }
 }

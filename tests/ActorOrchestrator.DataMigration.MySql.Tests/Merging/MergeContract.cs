@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
 using MySqlConnector;
@@ -5,7 +6,7 @@ using MySqlConnector;
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 
 /// <summary>
-/// Goal: releases that reach one shard after the other end with the right rows, or with a warning that names the table.
+/// Goal: releases that reach one shard after the other end with the right rows, or with a stop that names the table.
 /// Method: short histories on two shards, each with a source of its own. A # stands for the shard's number.
 /// </summary>
 [Collection(nameof(Mergers))]
@@ -13,6 +14,10 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 public sealed class MergeContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, a INT); INSERT t VALUES (#, #)";
+    private const string Keeping = "shard-mode: optimistic\nfollow-shards: false";
+
+    private const string ByTenant = """, extract-schema: { schema-regexp: "(.*)", target-column: shard }""";
+
     private const string TimedTable =
         "CREATE TABLE t (id INT PRIMARY KEY, a DATETIME(6)); INSERT t VALUES (#, '2020-01-01 00:00:00.12345#')";
 
@@ -56,12 +61,12 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
-    public Task A_column_that_one_shard_has_rounded_is_named_until_all_have_done_so() =>
+    public Task A_shard_that_has_rounded_a_column_is_not_caught_up_until_all_have_done_so() =>
         RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
         {
             await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME(2)");
-            await CatchUpAsync(cluster);
-            await cluster.ExpectWarningAsync($"`{cluster.Name}`.`t` (`{cluster.Name}_0`.`t` has narrowed `a`)");
+            SubtaskView waiting = await cluster.ExpectReasonAsync($"`{cluster.Name}_0`.`t` has narrowed `a`");
+            Assert.Equal(("", true, false), (waiting.Code, waiting.IsBlocked, waiting.Figures.IsCaughtUp));
 
             await cluster.RunAsync(1, "ALTER TABLE t MODIFY a DATETIME(2)");
             await CatchUpAsync(cluster);
@@ -70,11 +75,11 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
-    public Task A_rounding_that_was_reverted_is_named_until_the_table_is_copied() =>
+    public Task A_rounding_that_was_reverted_stops_the_task_until_the_table_is_copied() =>
         RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
         {
-            await ReleaseAsync(cluster, "ALTER TABLE t MODIFY a DATETIME; ALTER TABLE t MODIFY a DATETIME(6)");
-            await cluster.AssertMergedAsync(isLevel: true);
+            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME; ALTER TABLE t MODIFY a DATETIME(6)");
+            await ExpectStopAsync(cluster, "AO-WRK-4245", $"accept: {{ {cluster.Name}_0.t: [converted-values] }}");
 
             await cluster.CopyAsync("t");
             await CatchUpAsync(cluster);
@@ -88,7 +93,7 @@ public sealed class MergeContract(SourceServers servers)
         {
             await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME NOT NULL");
             await cluster.RunAsync(1, "INSERT t VALUES (11, NULL)");
-            await cluster.ExpectWarningAsync("has narrowed");
+            await cluster.ExpectReasonAsync("has narrowed");
 
             await cluster.CopyAsync("t");
 
@@ -100,12 +105,11 @@ public sealed class MergeContract(SourceServers servers)
     [Theory]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
-    public Task Shards_that_convert_a_column_in_different_time_zones_are_named_until_the_table_is_copied(string mode) =>
+    public Task Shards_that_convert_a_column_in_different_time_zones_stop_until_the_table_is_copied(string mode) =>
         RunAsync($"shard-mode: {mode}", TimedTable, async cluster =>
         {
-            await ReleaseAsync(
-                cluster, "SET time_zone = '+0#:00'; ALTER TABLE t MODIFY a TIMESTAMP(6) NULL; SET time_zone = DEFAULT");
-            await cluster.ExpectWarningAsync("has converted `a`");
+            await ConvertInOwnZonesAsync(cluster);
+            await ExpectStopAsync(cluster, "AO-WRK-4245", "has converted `a`");
 
             await cluster.CopyAsync("t");
 
@@ -173,8 +177,8 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Fact]
-    public Task The_rows_of_a_truncated_shard_stay_with_a_warning_until_the_table_is_copied() =>
-        RunAsync("shard-mode: pessimistic", Table, async cluster =>
+    public Task The_rows_of_a_truncated_shard_stay_on_request_until_the_table_is_copied() =>
+        RunAsync("shard-mode: pessimistic\nfollow-shards: false", Table, async cluster =>
         {
             await cluster.RunAsync(0, "TRUNCATE t; INSERT t VALUES (10, 10)");
             await CatchUpAsync(cluster);
@@ -206,7 +210,7 @@ public sealed class MergeContract(SourceServers servers)
 
     [Fact]
     public Task A_key_that_a_former_shard_has_left_under_a_needed_name_is_removed_by_a_copy() =>
-        RunAsync("shard-mode: optimistic", $"{Table}; CREATE TABLE u LIKE t; INSERT u VALUES (#, #)", async cluster =>
+        RunAsync(Keeping, $"{Table}; CREATE TABLE u LIKE t; INSERT u VALUES (#, #)", async cluster =>
         {
             static string Child(string parent, int shard) =>
                 "CREATE TABLE c (id INT PRIMARY KEY, p INT, CONSTRAINT owner FOREIGN KEY (p) "
@@ -227,7 +231,8 @@ public sealed class MergeContract(SourceServers servers)
     [InlineData("pessimistic", "INT DEFAULT 5", "INT")]
     [InlineData("optimistic", "INT DEFAULT 5", "INT NOT NULL")]
     public Task A_column_that_a_former_shard_has_left_needs_a_copy_if_it_has_given_rows_other_values(
-        string mode, string left, string added) => RunAsync($"shard-mode: {mode}", Table, async cluster =>
+        string mode, string left, string added) =>
+        RunAsync($"shard-mode: {mode}\nfollow-shards: false", Table, async cluster =>
         {
             await cluster.RunAsync(0, $"CREATE TABLE n (id INT PRIMARY KEY, b {left}); INSERT n (id) VALUES (1)");
             await CatchUpAsync(cluster);
@@ -243,7 +248,7 @@ public sealed class MergeContract(SourceServers servers)
 
     [Fact]
     public Task The_name_of_a_key_is_freed_although_another_statement_has_locked_its_table() => RunAsync(
-        "shard-mode: optimistic",
+        Keeping,
         $"{Table}; CREATE TABLE c (id INT PRIMARY KEY, p INT, CONSTRAINT owner FOREIGN KEY (p) REFERENCES t (id) "
         + "ON DELETE CASCADE); INSERT c VALUES (#, #)",
         async cluster =>
@@ -295,7 +300,7 @@ public sealed class MergeContract(SourceServers servers)
 
             Assert.Equal("1", await IdsAsync(cluster, "c"));
         },
-        route: """, extract-schema: { schema-regexp: "(.*)", target-column: shard }""");
+        route: ByTenant);
 
     [Fact]
     public Task Sources_that_alter_two_tables_in_opposite_orders_do_not_wait_for_each_other() =>
@@ -308,9 +313,140 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.AssertMergedAsync(isLevel: true);
         });
 
+    [Theory]
+    [InlineData("auto-recopy: true", true)]
+    [InlineData("accept: { '*.t': [converted-values] }", false)]
+    public Task Values_that_shards_have_converted_differently_are_repaired_or_accepted(string line, bool isRepaired) =>
+        RunAsync($"shard-mode: pessimistic\n{line}", TimedTable, async cluster =>
+        {
+            await ConvertInOwnZonesAsync(cluster);
+            await CatchUpAsync(cluster);
+
+            Assert.Equal(isRepaired ? "2" : "1", await ListAsync($"COUNT(DISTINCT HOUR(a)) FROM {cluster.Name}.t"));
+        });
+
+    [Theory]
+    [InlineData("TRUNCATE t; INSERT t VALUES (10, 10)", "1,10")]
+    [InlineData("DROP TABLE t", "1")]
+    public Task A_shard_that_loses_its_rows_stops_the_task_until_the_table_is_copied(string sql, string ids) =>
+        RunAsync("shard-mode: pessimistic\nauto-recopy: true", Table, async cluster =>
+        {
+            await cluster.RunAsync(0, sql);
+            await ExpectStopAsync(cluster, "AO-WRK-4240", "follow-shards: false");
+            Assert.Equal("0,1", await IdsAsync(cluster, "t"));
+
+            Assert.True(await cluster.TryRepairAsync());
+
+            await CatchUpAsync(cluster);
+            Assert.Equal(ids, await IdsAsync(cluster, "t"));
+        });
+
+    [Theory]
+    [InlineData("TRUNCATE t; INSERT t VALUES (10, 10)", "1,10,99")]
+    [InlineData("DROP TABLE t", "1,99")]
+    public Task A_column_of_the_route_limits_the_deletion_to_the_rows_of_one_shard(string sql, string ids) => RunAsync(
+        "shard-mode: pessimistic\nfollow-shards: true",
+        Table,
+        async cluster =>
+        {
+            // A new copy would lose this row.
+            await servers.Target.ExecuteAsync($"INSERT {cluster.Name}.t VALUES (99, 99, 'target')");
+
+            await cluster.RunAsync(0, sql);
+
+            await CatchUpAsync(cluster);
+            Assert.Equal(ids, await IdsAsync(cluster, "t"));
+        },
+        ByTenant);
+
+    [Fact]
+    public Task A_column_that_two_sources_fill_alike_does_not_delete_the_rows_of_both() => RunAsync(
+        "shard-mode: pessimistic\nfollow-shards: true",
+        Table,
+        async cluster =>
+        {
+            await cluster.RunAsync(0, "DROP TABLE t");
+
+            await CatchUpAsync(cluster);
+            Assert.Equal("1", await IdsAsync(cluster, "t"));
+        },
+        route: """, extract-schema: { schema-regexp: "(merge).*", target-column: shard }""");
+
+    [Fact]
+    public Task Rows_that_move_between_shards_in_both_directions_wait_for_their_deletes() =>
+        RunAsync("shard-mode: pessimistic", $"{Table}; CREATE TABLE slow LIKE t", async cluster =>
+        {
+            await using MySqlConnection blocker = await servers.Target.OpenAsync();
+            await blocker.RunAsync($"BEGIN; INSERT {cluster.Name}.slow VALUES (0, 0)", default);
+            await cluster.RunAsync(0, "INSERT slow VALUES (0, 0); DELETE FROM t");
+            await cluster.RunAsync(1, "DELETE FROM t; INSERT t VALUES (0, 7)");
+            await cluster.RunAsync(0, "INSERT t VALUES (1, 8)");
+            await cluster.ExpectReasonAsync("may have moved");
+
+            await blocker.RunAsync("ROLLBACK", default);
+
+            await CatchUpAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: true);
+        });
+
+    [Fact]
+    public Task Real_duplicates_stop_both_sources_and_their_values_are_not_quoted() => RunAsync(
+        "shard-mode: pessimistic",
+        "CREATE TABLE t (id INT PRIMARY KEY, mail VARCHAR(20) UNIQUE); INSERT t VALUES (#, 'secret#')",
+        async cluster =>
+        {
+            await cluster.RunAsync(0, "INSERT t VALUES (10, 'secret1')");
+            await cluster.RunAsync(1, "INSERT t VALUES (11, 'secret0')");
+
+            await RealTime.UntilAsync(async () => (await cluster.ReadAsync()).Subtasks
+                .All(one => one is { Code: "AO-TGT-4710", NextTry: null }));
+            SubtaskView stopped = await cluster.ExpectReasonAsync("mail'");
+            Assert.DoesNotContain("secret", stopped.Reason, StringComparison.Ordinal);
+        });
+
+    [Fact]
+    public Task A_duplicate_of_a_row_that_a_former_shard_has_left_gets_only_the_advice_to_copy() =>
+        RunAsync(Keeping, Table, async cluster =>
+        {
+            await cluster.RunAsync(0, "TRUNCATE t; INSERT t VALUES (0, 5)");
+
+            await ExpectStopAsync(cluster, "AO-TGT-4710", "was truncated. To delete them, run ao task copy");
+        });
+
+    [Fact]
+    public Task A_unique_key_reaches_the_target_when_the_only_shard_without_it_is_dropped() => RunAsync(
+        "shard-mode: optimistic\nfollow-shards: true",
+        Table,
+        async cluster =>
+        {
+            await cluster.RunAsync(0, "ALTER TABLE t ADD UNIQUE KEY u (a)");
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(1, "DROP TABLE t");
+
+            await RealTime.UntilAsync(async () => "a,shard".Is(await ListAsync(
+                "COLUMN_NAME FROM information_schema.STATISTICS "
+                + $"WHERE TABLE_SCHEMA = '{cluster.Name}' AND INDEX_NAME = 'u' AND NOT NON_UNIQUE")));
+        },
+        ByTenant);
+
+    private static async Task ConvertInOwnZonesAsync(MergeCluster cluster)
+    {
+        const string Sql =
+            "SET time_zone = '+0#:00'; ALTER TABLE t MODIFY a TIMESTAMP(6) NULL; SET time_zone = DEFAULT";
+        await cluster.RunAsync(0, Sql.Replace('#', '0'));
+        await cluster.RunAsync(1, Sql.Replace('#', '1'));
+    }
+
+    private static async Task ExpectStopAsync(MergeCluster cluster, string code, string text)
+    {
+        SubtaskView stopped = await cluster.ExpectReasonAsync(text);
+        Assert.Equal((code, null), (stopped.Code, stopped.NextTry));
+    }
+
     private static Task CatchUpAsync(MergeCluster cluster) => RealTime.UntilAsync(async () =>
     {
-        Assert.Equal("", string.Concat((await cluster.ReadAsync()).Subtasks.Select(subtask => subtask.Code)));
+        Assert.DoesNotContain((await cluster.ReadAsync()).Subtasks, one => one is { Code: not "", NextTry: null });
         return await cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1));
     });
 

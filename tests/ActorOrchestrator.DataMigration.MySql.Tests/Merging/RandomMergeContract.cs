@@ -4,8 +4,8 @@ using Xunit.Abstractions;
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 
 /// <summary>
-/// Goal: whenever a merge has caught up, the target has every value of every shard, and the status names each table
-/// with other rows. At the end of the history no lock waits, and an operator has had to do nothing but order copies.
+/// Goal: whenever a merge has caught up, the target has the rows and unique keys of its shards, except for what the
+/// file accepts. At the end of the history no lock waits, and an operator has had to do nothing but order copies.
 /// Method: seeded random histories on real servers, which are also the judges.
 /// </summary>
 [Collection(nameof(Mergers))]

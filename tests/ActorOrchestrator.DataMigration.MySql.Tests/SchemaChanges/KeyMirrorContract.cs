@@ -70,26 +70,28 @@ public sealed class KeyMirrorContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task A_cascade_that_was_changed_without_logging_is_corrected_and_reported()
+    public async Task A_cascade_that_was_changed_without_logging_stops_the_task_and_is_corrected_once_accepted()
     {
         await using Subtask subtask = await CopyAsync("CONSTRAINT old FOREIGN KEY (p) REFERENCES p (id)");
 
         await subtask.WriteAsync(
             $"{Unlogged}; ALTER TABLE c DROP FOREIGN KEY old; ALTER TABLE c ADD {Named}; {NextDdl}");
 
+        await subtask.AcceptAsync("unlogged-changes", "cascading foreign keys");
         await subtask.AssertMirroredAsync();
-        Assert.Contains("--repair", Assert.Single(subtask.Status.Warnings));
     }
 
     [Fact]
-    public async Task A_column_that_was_changed_without_logging_is_reported()
+    public async Task A_column_that_was_changed_without_logging_stops_the_task_until_the_table_is_copied()
     {
         await using Subtask subtask = await CopyAsync(Cascade);
 
-        await subtask.WriteAsync($"{Unlogged}; ALTER TABLE c MODIFY n INT UNSIGNED; {NextDdl}");
+        await subtask.WriteAsync($"{Unlogged}; ALTER TABLE c ADD unlogged INT DEFAULT 5; {NextDdl}");
 
-        await subtask.CatchUpAsync();
-        Assert.Contains("has other columns", Assert.Single(subtask.Status.Warnings));
+        await subtask.FailsAsync("AO-WRK-4245", "has other columns");
+        subtask.CopyOrder = new([new(subtask.Name, "c")], 1);
+        await subtask.KillAsync();
+        await subtask.AssertEqualAsync("SELECT * FROM c ORDER BY 1");
     }
 
     [Fact]

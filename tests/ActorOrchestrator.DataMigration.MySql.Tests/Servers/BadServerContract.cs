@@ -23,7 +23,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     [Theory]
     [InlineData("--skip-log-bin", "DO 0", "writes no binlog", "E4803 AO-SRC-4603 Failed AO-CAP-8101")]
     [InlineData("--binlog-format=MIXED", "DO 0", "binlog_format is MIXED", "E4804 AO-SRC-4603 Failed AO-CAP-8101")]
-    [InlineData("--binlog-do-db=other", "DO 0", "binlog-do-db=other", "E4808 warning Failed AO-CAP-8101")]
+    [InlineData("--binlog-do-db=other", "DO 0", "binlog-do-db=other", "E4808 AO-WRK-4245 Failed AO-CAP-8101")]
     [InlineData(FeedServer.Full, Rds, "binlog retention hours", "W4803 warning Normal AO-CAP-8110")]
     [InlineData(FeedServer.Full, Orphaned, "CASCADE", "E4812 AO-SRC-4617 Failed AO-CAP-8119")]
     public async Task A_bad_server_is_found_by_both(string flag, string sql, string words, string expected)
@@ -36,7 +36,8 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
 
     [Theory]
     [InlineData("--skip-log-slave-updates", "DO 0", "does not log what", "E4803 AO-SRC-4603 Failed AO-CAP-8101")]
-    [InlineData("--replicate-wild-ignore-table=db%.t", "DO 0", "filters leave out", "E4808 warning Failed AO-CAP-8101")]
+    [InlineData(
+        "--replicate-wild-ignore-table=db%.t", "DO 0", "filters leave out", "E4808 AO-WRK-4245 Failed AO-CAP-8101")]
     [InlineData(FeedServer.Full, "STOP REPLICA", "replication is stopped", "W4803 warning Warning AO-CAP-8109")]
     public async Task A_bad_replica_is_found_by_both(string flag, string sql, string words, string expected)
     {
@@ -61,14 +62,13 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
 
         await server.RestartAsync([$"--binlog-ignore-db={readers.Subtask.Name}"]);
 
-        Assert.Equal("warning", await readers.TaskSaysAsync("binlog-ignore-db"));
+        Assert.Equal("AO-WRK-4245", await readers.TaskSaysAsync("binlog-ignore-db"));
         await readers.Subtask.PauseAsync();
         Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("binlog-ignore-db"));
         await server.RestartAsync();
         await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
         Assert.Equal("Failed AO-CAP-8119", await readers.FeedSaysAsync("cannot read all changes"));
-        await readers.Subtask.CatchUpAsync();
-        Assert.StartsWith("Since the copy", Assert.Single(readers.Subtask.Status.Warnings), StringComparison.Ordinal);
+        await readers.Subtask.FailsAsync("AO-WRK-4245", "Since the copy");
     }
 
     [Fact]

@@ -130,7 +130,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
     }
 
     [Fact]
-    public async Task Errant_transactions_stop_neither_on_the_way_to_a_replica_nor_back()
+    public async Task Accepted_errant_transactions_stop_neither_on_the_way_to_a_replica_nor_back()
     {
         await using LocalServer first = await StartAsync(), second = await StartAsync();
         await second.ExecuteAsync($"{(TestServers.IsMariaDb ? "SET gtid_domain_id = 7;" : "")} CREATE USER monitor");
@@ -148,7 +148,8 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await readers.AcceptAsync("unlogged-changes", first, second);
         await readers.Feed.UntilAsync(feed => IsOn(feed, second) && feed.Code is "AO-CAP-8109");
         await second.ExecuteAsync("CREATE USER another");
-        Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions"));
+        Assert.Equal("AO-WRK-4245", await readers.TaskSaysAsync("errant transactions"));
+        readers.Subtask.Accept("unlogged-changes");
         await readers.Subtask.PauseAsync();
         await first.RestartAsync();
         await readers.FailOverAsync(first);
@@ -186,7 +187,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await readers.InsertAsync(5);
         await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
 
-        Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions, such as"));
+        Assert.Equal("AO-WRK-4245", await readers.TaskSaysAsync("errant transactions, such as"));
         Assert.Equal("Warning AO-CAP-8119", await readers.FeedSaysAsync("errant transactions, such as"));
     }
 #endif

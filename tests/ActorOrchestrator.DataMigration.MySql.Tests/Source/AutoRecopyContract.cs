@@ -39,6 +39,8 @@ public sealed class AutoRecopyContract(SourceServers servers)
     {
         const string Unlogged = "SET binlog_format = STATEMENT; UPDATE t SET n = n + 1";
         await using Subtask subtask = await StartAsync(Tables);
+        subtask.Accept("unlogged-changes");
+        await subtask.KillAsync();
         for (int copies = 0; copies < AutoRecopy.MaxPerDay; copies++)
         {
             await subtask.WriteAsync(Unlogged);

@@ -113,15 +113,14 @@ public sealed class CopyRoundsContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task A_partly_loaded_table_whose_drop_is_filtered_out_is_named_as_incomplete()
+    public async Task A_partly_loaded_table_whose_drop_is_filtered_out_stops_the_task()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, $"{Keyed}; {Fill}");
         subtask.Config = subtask.Config with { EventFilters = [new EventFilter("*") { Events = ["drop table"] }] };
         await subtask.LoseFilesAfterAsync(2000);
         await subtask.WriteAsync("DROP TABLE t");
-        await subtask.CatchUpAsync();
 
-        Assert.Contains("lacks the earlier rows", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
+        await subtask.FailsAsync("AO-WRK-4245", "lacks the earlier rows");
     }
 
     [Fact]

@@ -122,6 +122,7 @@ public sealed class LateCopyContract(SourceServers servers)
         await using Subtask subtask = await Subtask.OnAsync(
             servers, $"{Tables}; CREATE TABLE x LIKE t; INSERT x VALUES (1, 1);"
             + "ALTER TABLE t PARTITION BY RANGE (id) (PARTITION p VALUES LESS THAN MAXVALUE)");
+        subtask.Accept("unlogged-changes");
         await subtask.CatchUpAsync();
         await subtask.WriteAsync(sql);
         await subtask.FailsAsync("AO-DDL-5203", "");

@@ -47,7 +47,7 @@ public sealed class RulesContract(SourceServers servers)
 
         await ExpectAsync(subtask, $"{expected} 3,9");
         await subtask.WriteAsync("INSERT t VALUES (3, 3)");
-        await subtask.FailsAsync("AO-TGT-4710", "exclude it on all sources but one");
+        await subtask.FailsAsync("AO-TGT-4710", "--repair");
     }
 
     [Fact]
@@ -128,6 +128,7 @@ public sealed class RulesContract(SourceServers servers)
         {
             ShardMode = ShardMode.Pessimistic,
             Routes = [new RouteRule(subtask.Name, "t_*", subtask.Name, "t")],
+            OwnSettings = new SubtaskSettings { FollowShards = false },
         };
         await subtask.CatchUpAsync();
 
@@ -137,6 +138,11 @@ public sealed class RulesContract(SourceServers servers)
 
         await subtask.AssertEqualAsync("SELECT * FROM other ORDER BY 1");
         Assert.Contains("`t_2` was renamed", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
+
+        // So it is for a checkpoint of 0.5.0, which has kept such rows without being asked.
+        subtask.Config = subtask.Config with { OwnSettings = null };
+        await subtask.KillAsync();
+        await subtask.FailsAsync("AO-WRK-4240", "`t_2` was renamed");
     }
 
     [Theory]

@@ -102,6 +102,7 @@ public sealed class SourceErrorsContract(SourceServers servers)
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
         await subtask.CatchUpAsync();
         await subtask.WriteAsync("SET binlog_format = STATEMENT; INSERT INTO noise.t VALUES (1)");
+        await subtask.AcceptAsync("unlogged-changes", "logged statements");
         await subtask.CatchUpAsync();
         Assert.Single(subtask.Status.Warnings);
 
@@ -111,7 +112,7 @@ public sealed class SourceErrorsContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task A_skipped_statement_on_a_moved_table_leaves_a_warning_of_its_triggers()
+    public async Task A_skipped_statement_on_a_moved_table_stops_the_task_for_its_triggers()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
         await subtask.CatchUpAsync();
@@ -119,9 +120,8 @@ public sealed class SourceErrorsContract(SourceServers servers)
 
         StepOutcome.Failed failed = await subtask.FailsAsync("AO-DDL-5203", "binlog_format");
         subtask.Replaced = subtask.Replaced.Add(failed.Statement, "");
-        await subtask.CatchUpAsync();
 
-        Assert.Contains("logged statements", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
+        await subtask.FailsAsync("AO-WRK-4245", "logged statements");
     }
 
     [Theory]

@@ -27,7 +27,7 @@ public sealed class SourceWarningsContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task An_added_table_with_rows_in_the_target_is_named_before_its_first_change_and_by_later_runners()
+    public async Task An_added_table_with_rows_in_the_target_stops_each_runner_until_that_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
         BlockAllowList all = subtask.Config.Filter;
@@ -41,17 +41,18 @@ public sealed class SourceWarningsContract(SourceServers servers)
         await subtask.WriteAsync("CREATE TABLE w (id INT PRIMARY KEY)");
         subtask.Config = subtask.Config with { Filter = all };
 
-        Assert.Contains(await ReconnectAsync(subtask), IsOfTable);
         await subtask.WriteAsync("INSERT u VALUES (2)");
-        Assert.Contains(await ReconnectAsync(subtask), IsOfTable);
-        await subtask.WriteAsync("RENAME TABLE u TO v");
-        Assert.Contains(await ReconnectAsync(subtask), text => text.Contains(".`v`. ", StringComparison.Ordinal));
+        await subtask.KillAsync();
+        await subtask.FailsAsync("AO-WRK-4245", $"rows of `{subtask.Name}`.`u`. ");
+        await subtask.KillAsync();
+        await subtask.AcceptAsync("earlier-rows", $"rows of `{subtask.Name}`.`u`. ");
 
-        bool IsOfTable(string text) => text.Contains($"rows of `{subtask.Name}`.`u`. ", StringComparison.Ordinal);
+        await subtask.CatchUpAsync();
+        Assert.Equal("0 2", await subtask.ShowAsync(subtask.Target, "SELECT * FROM u ORDER BY 1"));
     }
 
     [Fact]
-    public async Task A_statement_on_another_table_is_named_by_later_runners_unless_it_is_a_heartbeat()
+    public async Task A_statement_on_another_table_stops_each_runner_unless_it_is_a_heartbeat()
     {
         const string AsStatement = "SET binlog_format = STATEMENT; INSERT INTO";
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
@@ -61,24 +62,24 @@ public sealed class SourceWarningsContract(SourceServers servers)
             $"CREATE TABLE IF NOT EXISTS noise.heartbeat (id INT); {AsStatement} noise.heartbeat VALUES (1)");
         Assert.Empty(await ReconnectAsync(subtask));
         await subtask.WriteAsync($"{AsStatement} noise.t VALUES (1); SET binlog_format = ROW; INSERT t VALUES (1)");
-        await subtask.CatchUpAsync();
+        await subtask.FailsAsync("AO-WRK-4245", "logged statements");
+        await subtask.KillAsync();
+        await subtask.AcceptAsync("unlogged-changes", "logged statements");
 
         Assert.Contains("logged statements", Assert.Single(await ReconnectAsync(subtask)), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_stored_column_that_depends_on_the_zone_is_named_by_the_copy_and_by_later_runners()
+    public async Task A_stored_column_that_depends_on_the_zone_stops_the_task_until_it_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, "
             + "s TIMESTAMP NULL, d DATETIME, day DATE AS (DATE(s)) STORED, a DATE AS (DATE(d)) STORED, "
             + "b DATE AS (DATE(s)) VIRTUAL)");
-        await subtask.CatchUpAsync();
-        string warning = Assert.Single(subtask.Status.Warnings);
+        await subtask.AcceptAsync("inexact-values", "`day` is computed in the time zone");
 
         await subtask.WriteAsync("INSERT t (id) VALUES (1)");
 
-        Assert.Contains("`day` is computed in the time zone", warning, StringComparison.Ordinal);
-        Assert.Equal([warning], await ReconnectAsync(subtask));
+        await subtask.AssertEqualAsync();
     }
 
     private static async Task<IEnumerable<string>> ReconnectAsync(Subtask subtask)

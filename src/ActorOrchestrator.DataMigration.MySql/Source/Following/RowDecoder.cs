@@ -17,7 +17,7 @@ internal sealed class RowDecoder
         (_scope, Table, Definition, Map) = (scope, new TableName(map.Schema, map.Name), definition, map);
         _columns = [.. definition.Schema.Columns.Select(column => new ColumnCodec(scope, Table, column))];
         _present = new char[_columns.Length];
-        scope.Warn(ColumnWarnings.OfZones(Table, definition.Schema));
+        scope.RequireInexact(Table, ColumnWarnings.OfZones(Table, definition.Schema));
         Hints =
         [
             .. _columns.Select(column => column.Hint),

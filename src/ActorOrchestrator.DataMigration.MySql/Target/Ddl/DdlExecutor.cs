@@ -73,8 +73,8 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             {
                 // There is no statement that an operator could skip, and the rows do not depend on it.
                 Warning = $"The keys of {step.Target} differ from the source's, and the target has refused to correct "
-                    + $"them: {ServerErrors.Quote((refused.InnerException ?? refused).Message)}. Run ao task verify "
-                    + $"{ShellWord.Of(context.Config.Task)}, and alter the table in the target.";
+                    + $"them: {ServerErrors.Quote(ServerErrors.TextOf(refused.InnerException ?? refused))}. Run ao "
+                    + $"task verify {ShellWord.Of(context.Config.Task)}, and alter the table in the target.";
             }
 
             await session.ExecuteAsync($"DO RELEASE_LOCK({name}),RELEASE_LOCK({keysLock})", stop).ConfigureAwait(false);

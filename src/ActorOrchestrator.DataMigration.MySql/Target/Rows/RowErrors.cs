@@ -35,28 +35,40 @@ internal static class RowErrors
 
     /// <summary>Safe mode is no advice for a collision: if the rows are two, it would drop one without a word.
     /// </summary>
-    public static RunnerException Refused(BatchRow row, TargetTable table, BinlogException failure) => failure switch
+    public static RunnerException Refused(BatchRow row, TargetTable table, BinlogException failure, bool isCopy)
     {
-        { ServerError: RowIsReferenced or NoReferencedRow or CascadeMakesDuplicate } => new(
-            ForeignKeyCode,
-            $"{Subject(row)} is refused by a foreign key of the target: {Said(failure)}. If rows were changed on the "
-            + $"target, run {Repair}. If a filter has left them there, delete them or drop that key until the "
-            + $"cutover, {Resume}"
-            + " If its parent is being copied, copy this table too with ao task copy <task> <table>.",
-            cause: failure),
-        _ when ServerErrors.Classify(failure) is not Trouble.Duplicate =>
-            Misfit(row, ServerErrors.TextOf(failure), failure),
-        _ => new(
+        string said = RowValues.OfRow(failure.ServerError, failure.ServerText ?? failure.Detail);
+        if (failure.ServerError is RowIsReferenced or NoReferencedRow or CascadeMakesDuplicate)
+        {
+            return new RunnerException(
+                ForeignKeyCode,
+                $"{Subject(row)} is refused by a foreign key of the target: {ServerErrors.Quote(said)}. If rows were "
+                + $"changed on the target, run {Repair}. If a filter has left them there, delete them or drop that key "
+                + $"until the cutover, {Resume}"
+                + " If its parent is being copied, copy this table too with ao task copy <task> <table>.",
+                cause: failure);
+        }
+
+        if (ServerErrors.Classify(failure) is not Trouble.Duplicate)
+        {
+            return Misfit(row, said, failure);
+        }
+
+        string fact = $"{Subject(row)} collides with a row in {row.Kind.Target}: {ServerErrors.Quote(said)}.";
+        string advice = isCopy
+            ? $"If the target's row is an old copy of this one, delete it there. {SharedTableAdvice} Keep the source "
+                + "whose row the target has."
+            : $"If the target's row is wrong, run {Repair}.";
+        return new RunnerException(
             DuplicateCode,
-            $"{Subject(row)} collides with a row in {row.Kind.Target}: {Said(failure)}. "
-            + $"{OtherCollations(row.Kind, table)}{SharedTableAdvice} Keep the source whose row the target has. "
-            + "To keep both rows, change that key on the target. If the target's row is only an old copy of this one, "
-            + $"delete it there, {Resume} After the full copy, {Repair} replaces all such rows.",
+            $"{fact} {OtherCollations(row.Kind, table)}{advice} To keep both rows, change that key on the target, "
+            + Resume,
             cause: failure)
         {
             Misfit = row.Kind.Target,
-        },
-    };
+            Duplicate = (row.Position, fact),
+        };
+    }
 
     public static RunnerException Missing(BatchRow row) => new(
         MissingCode,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 
@@ -41,12 +42,29 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
             Validates = Validates(findings),
             AllowCascades = CheckItems.Ignored(task).Contains(CheckItems.Cascades),
             AutoRecopy = _task.Flag("auto-recopy", findings),
-            FollowShards = _task.Flag("follow-shards", findings),
+            FollowShards = _task.Text("follow-shards") is "" ? null : _task.Flag("follow-shards", findings),
+            Accept = Accepted(findings),
             OnlineDdl = _task.Flag("online-ddl", findings) || _task.IsSet("online-ddl-scheme"),
             ShadowTableRules = TableRules("shadow-table-rules", findings),
             TrashTableRules = TableRules("trash-table-rules", findings),
         };
         return settings == new SubtaskSettings() ? null : settings;
+    }
+
+    private Dictionary<string, ImmutableArray<string>>? Accepted(Findings findings)
+    {
+        KeptFields tables = _task.Object(AcceptedGaps.Field);
+        if (!tables.Names.Any())
+        {
+            if (_task.Text(AcceptedGaps.Field) is not ("" or "{}"))
+            {
+                _task.Refuse(AcceptedGaps.Field, findings, $"Write {{ shop.items: [{TaskGaps.EarlierRows}] }}.");
+            }
+
+            return null;
+        }
+
+        return tables.Names.ToDictionary(name => name, tables.Texts, StringComparer.Ordinal);
     }
 
     private static DumpConsistency ConsistencyOf(KeptFields dumper, Findings findings)

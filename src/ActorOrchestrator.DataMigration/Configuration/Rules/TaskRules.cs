@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 
@@ -8,12 +9,27 @@ internal static class TaskRules
 {
     public static void Check(TaskConfig task, Findings findings)
     {
+        CheckAccepted(task, findings);
         CheckNames(task, findings);
         CheckTarget(task.TargetDatabase, findings);
         CheckModes(task, findings);
         References.Check(task, findings);
         RouteRules.Check(task, findings);
         WithholdingRules.Check(task, findings);
+    }
+
+    private static void CheckAccepted(TaskConfig task, Findings findings)
+    {
+        IEnumerable<string> objections =
+            from instance in task.Instances
+            from entry in instance.Settings?.Accept ?? AcceptedGaps.None.Entries
+            let objection = AcceptedGaps.Objection(entry.Key, entry.Value, TaskGaps.Kinds)
+            where objection is not null
+            select $"{entry.Key}: {objection}";
+        foreach (string objection in objections.Distinct(StringComparer.Ordinal))
+        {
+            findings.Add(AcceptedGaps.Field, "AO-CFG-4110", "has an invalid entry.", objection);
+        }
     }
 
     private static void CheckNames(TaskConfig task, Findings findings)

@@ -10,13 +10,12 @@ internal static class Judgement
     {
         OptimistLock settled = reading.Lock.Settle();
         OptimistLock now = settled;
-        var order = new DownstreamOrder();
         int keys = 0;
         long bytes = 0;
         foreach (ShardTableId table in reading.Pending)
         {
             OptimistLock next = now.TrySync(table, ShardChange.Of(reading.Infos[table].Value, schemas));
-            if (ReferenceEquals(next, now) || order.MustWait(now, table, next.Operations[table]))
+            if (ReferenceEquals(next, now) || MustWait(now, table, next.Operations[table]))
             {
                 continue;
             }
@@ -32,12 +31,17 @@ internal static class Judgement
             now = next;
         }
 
-        return ReferenceEquals(now, reading.Lock) ? Again(reading, schemas, order) : now;
+        return ReferenceEquals(now, reading.Lock) ? Again(reading, schemas) : now;
     }
+
+    /// <summary>Workers execute their orders at their own pace. If one was told to drop a key, and the next to drop and
+    /// add it, the first DROP could come last. So a lock has one unacknowledged order at a time.</summary>
+    private static bool MustWait(OptimistLock now, ShardTableId table, OptimistOperation told) =>
+        told.IsOpenOrder && now.Operations.Any(other => other.Key != table && other.Value.IsOpenOrder);
 
     /// <summary>Judges what was refused once more (O10): others may have done, or taken back, what it contradicts.
     /// </summary>
-    private static OptimistLock Again(LockReading reading, SchemaShelf schemas, DownstreamOrder order)
+    private static OptimistLock Again(LockReading reading, SchemaShelf schemas)
     {
         OptimistLock now = reading.Lock;
         HashSet<(TableSchema Schema, string Wish)> hopeless = [];
@@ -60,7 +64,7 @@ internal static class Judgement
             }
 
             OptimistLock next = now.TrySync(table, ShardChange.Of(info.Value, schemas));
-            if (next.Operations[table].Stage != told.Stage && !order.MustWait(now, table, next.Operations[table]))
+            if (next.Operations[table].Stage != told.Stage && !MustWait(now, table, next.Operations[table]))
             {
                 return next;
             }

@@ -40,8 +40,8 @@ internal static class UnlockPreview
         if (converts && misfits is not [])
         {
             notes = notes.Add(
-                "The target also converts the values that it has of those shards, and no warning says so later. If "
-                + $"the change was reverted, run ao task copy {before.Id.Task} {ShellWord.Of(before.Id.Target)}.");
+                "The target also converts the values that it has of those shards. For their own values, wait until "
+                + $"all shards agree, and run ao task copy {before.Id.Task} {ShellWord.Of(before.Id.Target)}.");
         }
 
         return notes.AddRange(

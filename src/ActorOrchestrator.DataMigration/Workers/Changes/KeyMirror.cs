@@ -53,16 +53,22 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
     /// <summary>Compares a tracked table with the source's, and adds the correction to a step.</summary>
     /// <param name="shown">The source's table at the step's position; null if the source does not show it.</param>
     /// <param name="warning">What the operator has to know; null for nothing.</param>
+    /// <exception cref="RunnerException">AO-WRK-4245: the rows may differ.</exception>
     public SyncStep Compare(SyncStep step, TableName name, TableSchema? shown, out string? warning)
     {
         SyncTable table = step.State.Tables[name] with { NeedsComparison = false };
         string task = ShellWord.Of(config.Task);
         string advice = $"To compare the target with the source, run ao task verify {task}.";
-        if (shown is null || !Layout(shown).SequenceEqual(Layout(table.Schema), StringComparer.Ordinal))
+        warning = null;
+        if (shown is null)
         {
-            string problem = shown is null ? "cannot be read" : "has other columns than the binlog has led to";
-            warning = $"The source's definition of {name} {problem}. It may have been changed without logging. "
-                + advice;
+            warning = $"The source's definition of {name} cannot be read. {advice}";
+            return With(step, name, table);
+        }
+
+        if (!Layout(shown).SequenceEqual(Layout(table.Schema), StringComparer.Ordinal))
+        {
+            RequireAccepted(name, $"The source's definition of {name} has other columns than the binlog has led to.");
             return With(step, name, table);
         }
 
@@ -76,12 +82,27 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
             return With(step, name, table);
         }
 
-        warning = LacksCascade(name, table.Schema, actual) || LacksCascade(name, actual, table.Schema)
-            ? $"The cascading foreign keys of {name} differed from the source's, so its rows may differ too. Run ao "
-                + $"task verify {task} --repair."
-            : null;
+        if (LacksCascade(name, table.Schema, actual) || LacksCascade(name, actual, table.Schema))
+        {
+            RequireAccepted(name, $"The cascading foreign keys of {name} differ from those in the binlog.");
+        }
+
         SyncStep next = With(step, name, table with { Schema = actual, IsCustomized = false });
         return next with { Ddls = step.Ddls.AddRange(Correction(name, table, parts, step.State.Cursor)) };
+    }
+
+    private void RequireAccepted(TableName name, string difference)
+    {
+        var gaps = new TaskGaps(config);
+        if (!gaps.Accepts(name, TaskGaps.UnloggedChanges))
+        {
+            throw gaps.Stop(
+                [name],
+                TaskGaps.UnloggedChanges,
+                $"{difference} It was changed without logging, so its rows may differ in the target. For the source's "
+                + "rows, run ao task copy <task> <table>.",
+                differing: name);
+        }
     }
 
     private static SyncStep With(SyncStep step, TableName name, SyncTable table) =>

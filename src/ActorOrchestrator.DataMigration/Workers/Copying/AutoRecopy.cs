@@ -36,9 +36,9 @@ internal static class AutoRecopy
     public static ImmutableArray<TableName> TablesFor(RunnerException failure, LogEvent.Ddl? ddl, SyncState state)
     {
         IEnumerable<TableName> named = [];
-        if (failure.Redefined is { } redefined)
+        if ((failure.Redefined ?? failure.Differing) is { } table)
         {
-            named = [redefined];
+            named = [table];
         }
         else if (state.Wait is { } wait && failure.Statement.Is(wait.Position)
             && (LacksRows(failure) || failure.Code is Schemas.DdlStep.MisfitCode))

@@ -17,6 +17,9 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
     private const int MaxPublished = 1_000;
     private const int MaxFormerTrails = 1_000;
 
+    /// <summary>Whether the task file says that a merged table keeps the rows that its shards lose.</summary>
+    public bool MayKeepRows => config.Settings.FollowShards is false;
+
     /// <summary>As many as one key holds, the most urgent first. Others follow when these are gone.</summary>
     public static IEnumerable<Remains> PublishedRemains(SyncState state) =>
         state.Remains.Values.OrderByDescending(one => one.Fate).ThenBy(one => one.IsEmpty).Take(MaxPublished);
@@ -78,24 +81,61 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
     /// <summary>A table loses its rows in the source, or takes them to another target.</summary>
     /// <param name="what">Such as <c>truncated</c>.</param>
     /// <param name="isGone">Whether it leaves its target for good.</param>
-    /// <exception cref="RunnerException">The task is to follow, and cannot.</exception>
+    /// <exception cref="RunnerException">AO-WRK-4240: the task does not say whether to follow, or cannot.</exception>
     public SyncState Remove(SyncState state, TableName name, string what, bool isGone, LogPosition at)
     {
         SyncTable table = state.Tables[name];
-        var remains = new Remains(table.Target, RemainsFate.Kept, $"{name} was {what}");
+        Remains remains = RemainsOf(name, table, new(table.Target, RemainsFate.Kept, $"{name} was {what}"));
         state = isGone && config.HasMembership ? KeepTrail(state, name) : state;
         if (config is { HasMembership: true, Settings.FollowShards: true })
         {
             // The last shard takes its target with it, even if it has no rows.
-            return HasRowsInTarget(table) || (isGone && !table.IsOutside)
+            if (!HasRowsInTarget(table) && (!isGone || table.IsOutside))
+            {
+                return state;
+            }
+
+            return ShardColumns.Of(config, name).IsEmpty
                 ? Leave(state, remains with { Fate = RemainsFate.Replaced }, statement: $"{at}")
-                : state;
+                : state with
+                {
+                    Tables = state.Tables.SetItem(name, table.With([])),
+                    Departures = state.Departures.Add(new Departure(name, remains, isGone)),
+                };
+        }
+
+        if (HasRowsInTarget(table) && !MayKeepRows)
+        {
+            throw Undecided(remains, $"{at}");
         }
 
         // The next table of that name may have another definition.
         bool isNoted = HasRowsInTarget(table) || (isGone && (!table.IsOutside || table.IsOwn) && config.HasMembership);
-        remains = RemainsOf(name, table, remains) with { IsEmpty = !HasRowsInTarget(table) };
-        return isNoted ? Note(state, remains) : state;
+        return isNoted ? Note(state, remains with { IsEmpty = !HasRowsInTarget(table) }) : state;
+    }
+
+    /// <summary>A table loses a partition. The target cannot tell which of its rows were in it.</summary>
+    public SyncState RemovePart(SyncState state, TableName name, LogPosition at)
+    {
+        SyncTable table = state.Tables[name];
+        var cause = new Remains(table.Target, RemainsFate.Replaced, $"{name} was emptied in part");
+        return HasRowsInTarget(table) ? Leave(state, cause, $"{at}") : state;
+    }
+
+    /// <summary>The stop for rows that a shard no longer has, unless <see cref="MayKeepRows"/>.</summary>
+    public RunnerException Undecided(Remains remains, string statement = "")
+    {
+        string delete = config.HasMembership
+            ? $"To delete them, run {CopyCommand(config, remains.Target)}; with follow-shards: true, the task does "
+                + "that by itself from then on. "
+            : "This task cannot delete them. ";
+        return new RunnerException(
+            "AO-WRK-4240",
+            $"{remains.Cause}, and {remains.Target} in the target still has its rows. {delete}To keep such rows, write "
+            + "follow-shards: false in the task file, and run ao task update <file> and ao task resume <task>.")
+        {
+            Statement = statement,
+        };
     }
 
     /// <summary>Takes all tables of a target out, so that it can be emptied. The targets that its cascades reach
@@ -145,7 +185,7 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
         Statement = statement,
     };
 
-    private static SyncState Note(SyncState state, Remains remains) => state with
+    public static SyncState Note(SyncState state, Remains remains) => state with
     {
         Remains = state.Remains.SetItem(remains.Target, remains.With(state.Remains.GetValueOrDefault(remains.Target))),
         Ticket = state.Ticket + 1,
@@ -191,12 +231,12 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
 
     private string? WhyNotEmptied(SyncState state, TableName target, KeyValuePair<TableName, SyncTable>[] shards)
     {
-        if (config.Settings is { FollowShards: false, AutoRecopy: false })
+        if (config.Settings is { FollowShards: not true, AutoRecopy: false })
         {
             return "auto-recopy is off";
         }
 
-        if (!config.Settings.FollowShards
+        if (config.Settings.FollowShards is not true
             && state.Remains.GetValueOrDefault(target) is { Fate: RemainsFate.Kept, IsEmpty: false } kept)
         {
             return $"it keeps rows that no shard has, since {kept.Cause}";

@@ -33,7 +33,6 @@ internal sealed class SubtaskReport
         (string code, string error) = refusal ?? (status.Code, status.Error);
         _hinderedSince = runner.Hindrance is "" ? null : _hinderedSince ?? work.Now;
         _failsSince = code is "" ? null : _failsSince ?? work.Now;
-        string? converted = MergeWarnings.OfConversions(id.Task, runner.Tables, ShardsOf(work, id.Task));
         return new ReportRecord(work.Worker, status.Epoch, code is "" ? status.Stage : Stage.Paused, runner.Unit)
         {
             Made = id.IsRelay ? 0 : work.Keys.MadeAt(work.Snapshot, id),
@@ -51,19 +50,11 @@ internal sealed class SubtaskReport
             BytesKnown = runner.BytesKnown,
             LastEventAt = runner.LastEventAt,
             Figures = runner.Figures,
-            Warnings = converted is null ? runner.Warnings : runner.Warnings.Add(converted),
+            Warnings = runner.Warnings,
             WaitsFor = waitsFor,
             WaitsSince = (waitsFor is "" ? _hinderedSince : _waitsSince)?.ToUnixTimeMilliseconds() ?? 0,
             Parked = [.. runner.Parked.Select(parked => $"{parked.Key} {parked.Value}")],
         };
-    }
-
-    private static IEnumerable<ShardTableRecord> ShardsOf(WorkerTick work, string task)
-    {
-        foreach (var entry in work.Snapshot.Entries(work.Keys.ShardTables, task))
-        {
-            yield return entry.Value.Value;
-        }
     }
 
     /// <summary>A DDL that the optimist has refused: it holds the subtask until a person decides.</summary>

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// <summary>Finds the tables that a changed task moves without their earlier rows. Pure.</summary>
 /// <remarks>A checkpoint has a digest of the rules that chose its tables. A runner whose rules have another one asks
 /// its source once for the tables at the checkpoint: those that the checkpoint lacks were left out until now. They are
-/// stored with it, so every later runner warns of them, whichever command has changed the rules.</remarks>
+/// stored with it, so every later runner stops for them, whichever command has changed the rules.</remarks>
 internal static class AddedTables
 {
     private const int MaxNamed = 10;
@@ -48,11 +48,6 @@ internal static class AddedTables
             select table.Key;
         return resumed.Uncopied.Except(resumed.Uncopied.Where(name => !moves(name))).Union(admitted).Union(rerouted);
     }
-
-    /// <returns>Null if there are none.</returns>
-    public static string? Warning(IReadOnlyCollection<TableName> tables, SubtaskConfig config) => tables.Count is 0
-        ? null
-        : $"The target is incomplete: it lacks the earlier rows of {List(tables)}. {Advice(config)}";
 
     /// <summary>What becomes of tables that a task is given later, or that get another route.</summary>
     public static string Advice(SubtaskConfig config)

@@ -17,6 +17,12 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     /// <summary>What the target is doing, for people; null while it is not asked. Readable from any thread.</summary>
     public string? Awaited => _awaited;
 
+    /// <summary>Null unless the target is a server. It may be asked only while no commit is under way.</summary>
+    public IServerTarget? Server => target as IServerTarget;
+
+    /// <summary>The cursor of the newest commit that is known to have succeeded.</summary>
+    public LogPosition? Committed => _durable?.Cursor;
+
     public bool HasFailed => _commit.IsFaulted;
 
     public BatchOptions Batching { get; private set; } = new();

@@ -16,6 +16,7 @@ internal sealed class CopyRounds(
     private readonly SubtaskConfig _config = setting.Config;
     private readonly MembershipOrders _orders = new(tracker.Core, target);
     private readonly NarrowingReview _narrowings = new(target, setting.Time);
+    private readonly UniqueKeyReview _keys = new(setting, tracker, target, pump);
     private ImmutableSortedDictionary<TableName, SyncTable>? _checked;
     private List<LoadUnit> _units = [];
     private bool _hasAdmitted;
@@ -100,6 +101,11 @@ internal sealed class CopyRounds(
             await pump.JumpAsync(new SyncStep(followed), stop).ConfigureAwait(false);
         }
 
+        if (_config.ShardMode is ShardMode.Optimistic)
+        {
+            await _keys.ReviewAsync(stop).ConfigureAwait(false);
+        }
+
         if (_reviewedAt is { } at && setting.Time.GetElapsedTime(at) < ReviewInterval)
         {
             return;
@@ -115,6 +121,10 @@ internal sealed class CopyRounds(
             await AdmitAsync(stop, hasNews: granted is not []).ConfigureAwait(false);
         }
     }
+
+    /// <summary>Forgets the rows of former shards that an operator has deleted from the target.</summary>
+    public async ValueTask ForgetDeletedAsync(CancellationToken stop) => await pump.JumpAsync(
+        new SyncStep(await _orders.ForgetDeletedAsync(State, stop).ConfigureAwait(false)), stop).ConfigureAwait(false);
 
     /// <summary>Creates the tables, and begins to load the first round.</summary>
     public ValueTask BeginAsync(CancellationToken stop) =>

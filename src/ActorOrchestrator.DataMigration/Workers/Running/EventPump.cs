@@ -35,6 +35,10 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
     /// </summary>
     public bool HasLateTable { get; set; }
 
+    /// <summary>The position of a row that may fail, and must not hold back the transactions before it; null for none.
+    /// </summary>
+    public LogPosition? CommitsBefore { get; set; }
+
     /// <summary>The last statement that was read; null for none. It can be asked for after a failure.</summary>
     public LogEvent.Ddl? LastDdl { get; private set; }
 
@@ -232,6 +236,20 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
 
     private async ValueTask TakeAsync(SyncStep step, CancellationToken stop)
     {
+        if (!step.State.Departures.IsEmpty)
+        {
+            await FlushAllAsync(stop).ConfigureAwait(false);
+            SyncState deleted = await new ShardDeletion(setting.Config, tracker, writer.Server!)
+                .ApplyAsync(step.State, $"{_next!.End}", stop).ConfigureAwait(false);
+            step = step with { State = deleted };
+        }
+
+        if (_next is LogEvent.Row next && next.End >= CommitsBefore)
+        {
+            CommitsBefore = null;
+            await FlushAsync(stop).ConfigureAwait(false);
+        }
+
         switch (_next)
         {
             case LogEvent.TransactionBegin:

@@ -21,6 +21,16 @@ internal sealed class NarrowingReview(IServerTarget target, TimeProvider time)
             return state;
         }
 
+        int tables = MergeRules.NarrowedOf(state).Select(table => table.Value.Target).Distinct().Count();
+        state = await AskAsync(state, target, stop).ConfigureAwait(false);
+        _reviewedAt = time.GetTimestamp();
+        _interval = LeastInterval + (IntervalPerTable * tables);
+        return state;
+    }
+
+    /// <returns>The same state if no narrowing has ended.</returns>
+    public static async ValueTask<SyncState> AskAsync(SyncState state, IServerTarget target, CancellationToken stop)
+    {
         var shards = MergeRules.NarrowedOf(state).ToLookup(table => table.Value.Target);
         foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> group in shards)
         {
@@ -36,8 +46,6 @@ internal sealed class NarrowingReview(IServerTarget target, TimeProvider time)
             }
         }
 
-        _reviewedAt = time.GetTimestamp();
-        _interval = LeastInterval + (IntervalPerTable * shards.Count);
         return state;
     }
 }

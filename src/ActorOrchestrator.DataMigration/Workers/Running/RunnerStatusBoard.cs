@@ -7,14 +7,12 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 
 /// <summary>Shows a state as a status. What has not changed keeps its objects, so it is cheap, and equal at once.
 /// </summary>
-internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges)
+internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges, MovedRows moves)
 {
     private readonly RateWindow _rows = new();
     private readonly RateWindow _bytes = new();
     private ImmutableSortedDictionary<TableName, SyncTable> _shown =
         ImmutableSortedDictionary<TableName, SyncTable>.Empty;
-    private ImmutableSortedSet<TableName> _uncopied = [];
-    private ImmutableArray<string> _uncopiedWarning = [];
     private ImmutableArray<string> _copyWarning = [];
     private ImmutableSortedDictionary<TableName, Remains>? _remains;
     private ImmutableArray<string> _mergeWarnings = [];
@@ -31,6 +29,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         ClearRates();
         _status = _status with
         {
+            Collision = moves.Collision,
             LastEventAt = setting.IsEventLog ? _status.LastEventAt : _currentAt,
             Figures = _status.Figures with
             {
@@ -68,7 +67,6 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         ImmutableArray<string> warnings =
         [
             .. _mergeWarnings,
-            .. UncopiedWarning(state),
             .. CopyWarning(state),
             .. pump.Warnings,
             .. writer.Warnings.Take(Limits.SourceWarnings),
@@ -105,6 +103,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
             Ticket = setting.Config.HasMembership ? MergeRules.TicketOf(state) : 0,
             TakesOrders = MergeRules.TakesOrders(state),
             IsAsking = state.IsAsking,
+            Collision = moves.Collision,
+            Answered = moves.Answered,
             Remains = hasNewRemains ? [.. MergeRules.PublishedRemains(state)] : _status.Remains,
         };
         if (!ReferenceEquals(_shown, state.Tables))
@@ -121,17 +121,6 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         _status = next;
     }
 
-    private ImmutableArray<string> UncopiedWarning(SyncState state)
-    {
-        if (!ReferenceEquals(_uncopied, state.Uncopied))
-        {
-            _uncopied = state.Uncopied;
-            _uncopiedWarning = AddedTables.Warning(_uncopied, setting.Config) is { } text ? [text] : [];
-        }
-
-        return _uncopiedWarning;
-    }
-
     private ImmutableArray<string> CopyWarning(SyncState state)
     {
         if (!ReferenceEquals(_shown, state.Tables))
@@ -141,8 +130,9 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
                 .. CopyRules.PendingOf(state).Where(one => one.Value is { Pending.IsLate: true, IsOutside: false })
                     .Select(one => one.Key),
             ];
-            _copyWarning =
-                late is [] ? [] : [$"The target is incomplete until the copy of {AddedTables.List(late)} ends."];
+            string warning = $"The target is incomplete until the copy of {AddedTables.List(late)} ends. Until then, "
+                + "readers see an empty or partly filled table.";
+            _copyWarning = late is [] ? [] : [warning];
         }
 
         bool isIndexing =

@@ -32,5 +32,11 @@ internal static class RunningCatalogue
             "A subtask cannot read or write.",
             "A connection broke, or the worker's folder is full or not writable.",
             "Fix what the message names. It will be retried."),
+        new(
+            "AO-WRK-4245",
+            "The target differs from the source, and the task cannot repair that by itself.",
+            "A table lacks earlier rows or a unique key, its values cannot be repeated exactly, or the binlog may lack "
+            + "changes.",
+            "Repair it as the message says, or accept the gap with the line that it prints for the task file."),
     ];
 }

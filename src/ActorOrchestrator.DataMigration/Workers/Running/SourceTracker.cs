@@ -8,6 +8,10 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 internal sealed class SourceTracker(RunnerSetting setting) : ISourceTracker, ICopyTracker
 {
     private readonly ConditionalWeakTable<TableSchema, TableDefinition> _definitions = [];
+    private volatile OtherSources _others = OtherSources.None;
+
+    /// <summary>The newest that the worker has told. It is set from any thread.</summary>
+    public OtherSources Others { get => _others; set => _others = value; }
 
     public SyncCore Core { get; } = new(setting.Config, setting.Replaced, setting.Forced);
 

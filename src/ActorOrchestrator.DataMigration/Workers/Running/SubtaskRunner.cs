@@ -1,4 +1,6 @@
 using System.Net.Sockets;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.Workers.Copying;
 using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
@@ -14,6 +16,7 @@ internal sealed class SubtaskRunner(
     RunnerSetting setting, Func<ISourceTracker, ISource> newSource, Func<ITarget> newTarget) : ISubtaskRunner
 {
     private readonly SourceTracker _tracker = new(setting);
+    private readonly MovedRows _moves = new(setting.Config.Source, setting.Time);
     private ISource? _source;
     private CheckpointWriter? _writer;
     private EventPump? _pump;
@@ -27,7 +30,9 @@ internal sealed class SubtaskRunner(
     public string Awaited => _writer?.Awaited ?? "its source";
 
     private RunnerStatusBoard Board => field ?? LazyInitializer.EnsureInitialized(
-        ref field!, () => new RunnerStatusBoard(setting, _tracker.Core.Merges));
+        ref field!, () => new RunnerStatusBoard(setting, _tracker.Core.Merges, _moves));
+
+    private KnownGaps Gaps => field ??= new KnownGaps(setting.Config, _tracker.Core.Merges);
 
     private SyncState State => _tracker.State;
 
@@ -46,6 +51,7 @@ internal sealed class SubtaskRunner(
             { Preferred: not null, Unit: not SyncUnit.Load } when pump.IsAtEnd && HasYieldedLongEnough =>
                 EndYieldAsync(pump, stop),
             _ when pump.HasLateTable => AdmitAsync(pump, stop),
+            _ when Gaps.Find(State, _tracker.Others) is not null => StopAtGapAsync(pump, stop),
             { Unit: SyncUnit.Dump } => DumpAsync(pump, stop),
             { Unit: SyncUnit.Finished } => ValueTask.FromResult<StepOutcome>(new StepOutcome.Finished()),
             { Unit: SyncUnit.CatchUp } => CatchUpAsync(stop),
@@ -63,6 +69,7 @@ internal sealed class SubtaskRunner(
             }
             else
             {
+                await ReviewNarrowingsAsync(pump, stop).ConfigureAwait(false);
                 await pump.JumpAsync(_tracker.Core.Answer(State, answer), stop).ConfigureAwait(false);
             }
 
@@ -95,6 +102,8 @@ internal sealed class SubtaskRunner(
         return outcome;
     }
 
+    public void Hear(SubtaskOrder newer) => _tracker.Others = newer.Others;
+
     public async ValueTask DisposeAsync()
     {
         (ISource? source, CheckpointWriter? writer) = (_source, _writer);
@@ -125,7 +134,18 @@ internal sealed class SubtaskRunner(
         {
             _pump ??= await ConnectAsync(stop).ConfigureAwait(false);
             StepOutcome outcome = await call(_pump).ConfigureAwait(false);
-            Board.Show(State, _source!.GetProgress(), _pump, _writer!, _unmatchedBefore + _writer!.UnmatchedRows);
+            if (setting.Config.HasMembership && State.Unit is SyncUnit.Sync or SyncUnit.CatchUp)
+            {
+                _moves.Advance(_writer!.Committed, State.LastEventAt, _pump.IsAtEnd, _tracker.Others.Markers.Values);
+            }
+
+            SourceProgress progress = _source!.GetProgress();
+            if (progress.Hindrance is "" && Gaps.Hindrance(State) is { } hindrance)
+            {
+                progress = progress with { Hindrance = hindrance };
+            }
+
+            Board.Show(State, progress, _pump, _writer!, _unmatchedBefore + _writer!.UnmatchedRows);
             isDone = true;
             return outcome;
         }
@@ -155,6 +175,11 @@ internal sealed class SubtaskRunner(
 
     private StepOutcome OnFailure(RunnerException problem)
     {
+        if (setting.Config.HasMembership && problem is { Misfit: { } merged, Duplicate: var (at, fact) })
+        {
+            return OnDuplicate(problem, merged, at, fact);
+        }
+
         string reason = problem.Reason;
         if (_rounds is not null && _pump is not null
             && setting.Config is { ShardMode: ShardMode.None } or { HasMembership: true }
@@ -178,6 +203,48 @@ internal sealed class SubtaskRunner(
         }
 
         return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing) { Statement = problem.Statement };
+    }
+
+    private StepOutcome.Failed OnDuplicate(RunnerException problem, TableName merged, LogPosition at, string fact)
+    {
+        IReadOnlyDictionary<string, ShardSourceRecord> others = _tracker.Others.Markers;
+        if (_pump is not null && State.Unit is not SyncUnit.Load && _moves.Collide(merged, at, others) is [_, ..] late)
+        {
+            string reason = $"{fact} It may have moved from another shard. Retrying until the task has caught up on "
+                + $"{NameList.Of([.. late])}.";
+            return new(problem.Code, reason, IsPassing: true) { RetryAfter = MovedRows.RetryInterval };
+        }
+
+        IEnumerable<Remains> remains = others.Values.SelectMany(other => other.Remains)
+            .Concat(_pump is null ? [] : State.Remains.Values);
+        return remains.FirstOrDefault(one => one.Target == merged && !one.IsEmpty) is { } left
+            ? new(
+                problem.Code,
+                $"{fact} The table keeps rows that no shard has, since {left.Cause}. To delete them, run "
+                + $"{MergeRules.CopyCommand(setting.Config, merged)}.")
+            : new(problem.Code, problem.Reason);
+    }
+
+    /// <summary>The next statement may widen a column again, and hide that the target has narrowed it.</summary>
+    private async ValueTask ReviewNarrowingsAsync(EventPump pump, CancellationToken stop)
+    {
+        if (_rounds is not null && MergeRules.NarrowedOf(State).Any())
+        {
+            await pump.FlushAsync(stop).ConfigureAwait(false);
+            _tracker.State = await NarrowingReview.AskAsync(State, _writer!.Server!, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Stops, unless an operator has closed the gap in the target.</summary>
+    private async ValueTask<StepOutcome> StopAtGapAsync(EventPump pump, CancellationToken stop)
+    {
+        await pump.FlushAsync(stop).ConfigureAwait(false);
+        if (_rounds is not null)
+        {
+            await _rounds.ForgetDeletedAsync(stop).ConfigureAwait(false);
+        }
+
+        return Gaps.Find(State, _tracker.Others) is { } gap ? throw gap : Outcome(0);
     }
 
     private StepOutcome.Failed Unreadable(Exception problem) => setting.IsEventLog
@@ -207,7 +274,11 @@ internal sealed class SubtaskRunner(
         SyncStep step = await start.FindAsync(stored, stop).ConfigureAwait(false);
         await _writer.WriteAsync(step, stop).ConfigureAwait(false);
         _tracker.State = step.State;
-        var pump = new EventPump(setting, _tracker, _source, _writer) { Copy = start.Copy };
+        var pump = new EventPump(setting, _tracker, _source, _writer)
+        {
+            Copy = start.Copy,
+            CommitsBefore = _moves.Position,
+        };
         if (_source is IServerSource from && target is IServerTarget to)
         {
             _rounds = new CopyRounds(setting, _tracker, from, to, pump);
@@ -264,6 +335,13 @@ internal sealed class SubtaskRunner(
     private async ValueTask<StepOutcome> MoveAsync(EventPump pump, CancellationToken stop)
     {
         int events = await pump.MoveAsync(stop).ConfigureAwait(false);
+        if (State.Unit is SyncUnit.Sync && Gaps.OfLog(State, _source!.GetProgress().Unlogged) is { } unlogged)
+        {
+            // The position remembers the gap, which must outlast its cause.
+            await pump.FlushAsync(stop).ConfigureAwait(false);
+            throw unlogged;
+        }
+
         if (_rounds is not null)
         {
             await _rounds.ReviewAsync(stop).ConfigureAwait(false);
@@ -272,6 +350,11 @@ internal sealed class SubtaskRunner(
         if (events > 0 || !pump.IsAtEnd)
         {
             return Outcome(events);
+        }
+
+        if (Gaps.Find(State, _tracker.Others) is not null)
+        {
+            return await StopAtGapAsync(pump, stop).ConfigureAwait(false);
         }
 
         if (pump.Copy is not { } copy)

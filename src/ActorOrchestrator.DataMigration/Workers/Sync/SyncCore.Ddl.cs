@@ -226,9 +226,9 @@ internal sealed partial class SyncCore
             .. KeyChanges?.ForeignKeyChanges(name, table.Schema, altered, change.Parts) ?? [],
         ]);
         if (config.HasMembership && parts is [ChangePartitions { RemovesRows: true }]
-            && (config.Settings.FollowShards || !MergeRules.HasRowsInTarget(table)))
+            && (config.Settings.FollowShards is true || !MergeRules.HasRowsInTarget(table)))
         {
-            return new SyncStep(Settle(Removed(after, name, "emptied in part", isGone: false, ddl.End)));
+            return new SyncStep(Settle(Merges.RemovePart(after, name, ddl.End)));
         }
 
         parts = IsMirrored ? parts : LoggedDdl.At<ImmutableArray<DdlStatement>>(

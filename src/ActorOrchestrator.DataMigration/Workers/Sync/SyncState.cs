@@ -71,6 +71,10 @@ internal sealed record SyncState(
         init;
     }
 
+    /// <summary>Shards whose rows have to leave the target before this state may be stored.</summary>
+    [JsonIgnore]
+    public ImmutableArray<Departure> Departures { get => field.IsDefault ? [] : field; init; }
+
     /// <summary>The only target whose lock it may enter now; see <see cref="DdlAnswer.Yield"/>.</summary>
     [JsonIgnore]
     public TableName? Preferred { get; init; }

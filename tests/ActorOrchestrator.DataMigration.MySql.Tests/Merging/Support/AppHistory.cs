@@ -22,8 +22,12 @@ internal sealed record AppTable(string Name, ImmutableList<AppColumn> Columns)
 
     public (string Constraint, string Table)? Parent { get; init; }
 
+    /// <summary>The definition of the generated column <c>g</c>; null if there is none.</summary>
+    public string? Generated { get; init; }
+
     public string Definition => string.Join(", ", Columns.Select(column => column.Sql)
-        .Concat(Indexes.Select(index => $"{index}")).Order(StringComparer.Ordinal).Append($"{Name} {Parent?.Table}"));
+        .Concat(Indexes.Select(index => $"{index}")).Order(StringComparer.Ordinal).Append($"{Name} {Parent?.Table}"))
+        + Generated;
 }
 
 /// <summary>Statements that a shard runs without a write between them, and its tables afterwards.</summary>
@@ -64,13 +68,15 @@ internal sealed class AppHistory(Random random)
     {
         Action<AppTable> change = random.Next(100) switch
         {
-            < 22 => AddColumn,
-            < 32 => DropColumn,
-            < 42 => RenameColumn,
-            < 54 => ModifyColumn,
-            < 60 => ChangePrecision,
-            < 64 => ReplaceColumn,
-            < 72 => AddIndex,
+            < 16 => AddColumn,
+            < 23 => DropColumn,
+            < 30 => RenameColumn,
+            < 39 => ModifyColumn,
+            < 45 => ChangePrecision,
+            < 48 => ReplaceColumn,
+            < 56 => ChangeGenerated,
+            < 64 => AddIndex,
+            < 74 => RedefineIndex,
             < 77 => DropIndex,
             < 83 => ChangeParent,
             < 89 => RenameTable,
@@ -227,6 +233,36 @@ internal sealed class AppHistory(Random random)
         string start = index.IsUnique ? $"UPDATE {table.Name} SET {column.Name} = id; CREATE UNIQUE" : "CREATE";
         Add($"{start} INDEX {name} ON {table.Name} ({column.Name})",
             table, table with { Indexes = table.Indexes.Add(index) });
+    }
+
+    private void RedefineIndex(AppTable table)
+    {
+        if (table.Indexes.IsEmpty)
+        {
+            return;
+        }
+
+        (AppIndex old, AppColumn column) = (random.Pick(table.Indexes), random.Pick(table.Columns));
+        var index = new AppIndex(old.Name, column.Name, !column.IsTime && random.Chance(70));
+        string backfill = index.IsUnique ? $"UPDATE {table.Name} SET {column.Name} = id; " : "";
+        string key = $"{(index.IsUnique ? "UNIQUE " : "")}KEY {index.Name} ({column.Name})";
+        Add($"{backfill}ALTER TABLE {table.Name} DROP INDEX {old.Name}, ADD {key}",
+            table, table with { Indexes = table.Indexes.Replace(old, index) });
+    }
+
+    private void ChangeGenerated(AppTable table)
+    {
+        if (table.Generated is not null && random.Chance(30))
+        {
+            Add($"ALTER TABLE {table.Name} DROP COLUMN g", table, table with { Generated = null });
+            return;
+        }
+
+        // A server cannot change how the column is kept.
+        string storage = table.Generated?.Split(' ')[^1] ?? random.Pick("STORED", "VIRTUAL");
+        string column = $"BIGINT AS (id * {_steps.Count}) {storage}";
+        Add($"ALTER TABLE {table.Name} {(table.Generated is null ? "ADD" : "MODIFY")} g {column}",
+            table, table with { Generated = column });
     }
 
     private void DropIndex(AppTable table)

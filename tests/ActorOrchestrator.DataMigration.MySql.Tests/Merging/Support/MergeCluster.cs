@@ -41,6 +41,9 @@ internal sealed partial class MergeCluster : IAsyncDisposable
     /// <summary>What has happened, for the message of a failure.</summary>
     public List<string> Log { get; } = [];
 
+    /// <summary>Whether the task has <c>follow-shards: false</c>.</summary>
+    public bool KeepsRows { get; private set; }
+
     /// <summary>The databases that the task reads by now.</summary>
     public IEnumerable<string> Shards => Enumerable.Range(0, _sourceOf.Length)
         .Where(shard => _started.Contains(_sourceOf[shard])).Select(DatabaseOf);
@@ -75,6 +78,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
     /// <param name="route">Further fields of its route.</param>
     public async Task StartAsync(string settings, string route = "", params string[] sources)
     {
+        KeepsRows = settings.Contains("follow-shards: false", StringComparison.Ordinal);
         string[] all = [.. _sourceOf.Distinct()];
         string[] added = [.. (sources is [] ? all : sources).Where(_started.Add)];
         Log.Add($"-- starts on {string.Join(", ", added)} with {settings.ReplaceLineEndings(", ")}");
@@ -163,6 +167,31 @@ internal sealed partial class MergeCluster : IAsyncDisposable
         Assert.True(advice.Success, $"{failed.Config.Source} has failed, and advises no copy: {failed.Reason}");
         await CopyAsync(advice.Groups["table"].Value);
         return true;
+    }
+
+    /// <summary>Waits until a subtask fails or waits for a reason with this text.</summary>
+    public async Task<SubtaskView> ExpectReasonAsync(string text)
+    {
+        SubtaskView? found = null;
+        await RealTime.UntilAsync(
+            async () => (found = (await ReadAsync()).Subtasks
+                .FirstOrDefault(one => one.Reason.Contains(text, StringComparison.Ordinal))) is not null,
+            () => $"No subtask says {text}.");
+        return found!;
+    }
+
+    /// <summary>Orders the copy that a subtask advises while it waits for other shards to narrow a column.</summary>
+    /// <returns>False if none waits for that.</returns>
+    public async Task<bool> TryEndWaitAsync()
+    {
+        SubtaskView? waiting = (await ReadAsync()).Subtasks
+            .FirstOrDefault(one => one.Reason.Contains("If none will", StringComparison.Ordinal));
+        if (waiting is not null)
+        {
+            await CopyAsync(CopyAdvice().Match(waiting.Reason).Groups["table"].Value);
+        }
+
+        return waiting is not null;
     }
 
     /// <summary>Sends what <c>ao task copy</c> sends, and waits until the sources have taken it.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorOrchestrator.DataMigration.Commands;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
@@ -6,8 +5,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 /// <summary>Compares a merged database with its shards, as the servers report them.</summary>
 internal static class MergeJudge
 {
-    /// <summary>The target has every value of every shard. It has other rows, or other digits of a time, only if the
-    /// status names their table.</summary>
+    /// <summary>The target has exactly the rows of its shards, and the unique keys that all of them have. Only
+    /// <c>follow-shards: false</c> lets it keep other rows, and the status then names their table.</summary>
     /// <param name="isLevel">Whether all shards have the same definitions, which the target must have too.</param>
     /// <param name="mayBeWider">Whether the target may lack an index or a NOT NULL, as after a shard has left an
     /// optimistic lock (decision 0067).</param>
@@ -22,17 +21,15 @@ internal static class MergeJudge
             {
                 shards.Add((name, shard));
                 expected[name] = expected.GetValueOrDefault(name) + shard.Rows.Count;
-                Table? merged = target.GetValueOrDefault(name);
-                Assert.Null(FindDifference(merged, shard, $"{database}.{name}", IsSameOrRounded));
-                if (FindDifference(merged, shard, $"{database}.{name}", string.Equals) is { } rounded)
-                {
-                    await cluster.ExpectWarningAsync($"`{database}`.`{name}` has narrowed", rounded);
-                }
+                Assert.Null(FindDifference(target.GetValueOrDefault(name), shard, $"{database}.{name}"));
             }
         }
 
         IEnumerable<string> larger = target.Where(one => one.Value.Rows.Count > expected.GetValueOrDefault(one.Key))
             .Select(one => one.Key);
+
+        Assert.True(cluster.KeepsRows || !larger.Any(), $"The target has other rows in {string.Join(", ", larger)}.");
+        await cluster.AssertUniqueKeysAsync(shards.ToLookup(one => one.Name, one => one.Shard), isLevel);
 
         // A shard that has left a table may have widened it.
         MigrationPicture picture = await cluster.Client.ReadAsync(default);
@@ -58,6 +55,31 @@ internal static class MergeJudge
                 .Any(warning => warning.Contains(text, StringComparison.Ordinal)),
             () => $"No warning has {text}. {reason}");
 
+    /// <summary>Waits, because a source adds the key that a dropped shard has withheld a moment later.</summary>
+    private static async Task AssertUniqueKeysAsync(
+        this MergeCluster cluster, ILookup<string, Table> shards, bool isLevel)
+    {
+        string? difference = null;
+        await RealTime.UntilAsync(
+            async () =>
+            {
+                Dictionary<string, Table> target = await ReadAsync(cluster.Servers.Target, cluster.Name);
+                difference = (
+                    from same in shards
+                    where target.ContainsKey(same.Key) && same.Any(shard => shard.Rows.Count > 0)
+                    let common = same.Select(UniqueKeysOf).Aggregate((all, keys) => all.Intersect(keys))
+                    let merged = UniqueKeysOf(target[same.Key])
+                    where isLevel && !cluster.KeepsRows ? !common.SetEquals(merged) : !common.IsSubsetOf(merged)
+                    select $"{same.Key} has [{string.Join(", ", merged)}] for [{string.Join(", ", common)}].")
+                    .FirstOrDefault();
+                return difference is null;
+            },
+            () => difference!);
+    }
+
+    private static ImmutableHashSet<string> UniqueKeysOf(Table table) =>
+        [.. table.Definition.Split(", ").Where(part => part.Split(' ') is [_, "0", _])];
+
     private static bool Fits(Table? target, Table shard, bool mayBeWider)
     {
         if (target is null || !mayBeWider)
@@ -77,12 +99,12 @@ internal static class MergeJudge
             .Replace(" YES NULL", " YES ", StringComparison.Ordinal));
     }
 
-    private static string? FindDifference(Table? target, Table shard, string name, Func<string?, string?, bool> isSame)
+    private static string? FindDifference(Table? target, Table shard, string name)
     {
         foreach ((string id, Dictionary<string, string?> row) in shard.Rows)
         {
             Dictionary<string, string?> merged = target?.Rows.GetValueOrDefault(id) ?? [];
-            if (!row.All(own => merged.TryGetValue(own.Key, out string? value) && isSame(own.Value, value)))
+            if (row.Except(merged).Any())
             {
                 return $"{name} has {string.Join(' ', row)}, and the target {string.Join(' ', merged)}.";
             }
@@ -90,15 +112,6 @@ internal static class MergeJudge
 
         return null;
     }
-
-    private static bool IsSameOrRounded(string? one, string? other) =>
-        string.Equals(one, other, StringComparison.Ordinal)
-        || (TimeOf(one) - TimeOf(other))?.Duration().TotalSeconds < 1;
-
-    private static DateTime? TimeOf(string? value) => DateTime.TryParseExact(
-        value, "yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime time)
-        ? time
-        : null;
 
     private static async Task<Dictionary<string, Table>> ReadAsync(LocalServer server, string database)
     {

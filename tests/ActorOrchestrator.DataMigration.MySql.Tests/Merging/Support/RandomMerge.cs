@@ -9,13 +9,17 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOp
     private const int HistoryLength = 16;
     private const int FirstVersion = 3;
     private const int MaxRepairs = 30;
+    private const int LooksBeforeCopy = 4;
 
     private static readonly string[][] Layouts = [["a", "b", "c"], ["a", "b", "c"], ["a", "a", "c"], ["a", "c", "c"]];
-    private static readonly string[] Options = ["", "auto-recopy: true", "follow-shards: true\nauto-recopy: true"];
+    private static readonly string[] Options =
+        ["", "follow-shards: true\nauto-recopy: true", "follow-shards: false", "auto-recopy: true"];
+
     private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1.5);
 
     private int _repairs;
     private int _comparisons;
+    private int _vainLooks;
     private AppShard[] _shards = [];
 
     /// <summary>The version that the task is known to have passed on all its shards.</summary>
@@ -28,6 +32,7 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOp
         string option = Options[seed % Options.Length];
         long before = await CountEmptiedAsync(servers.Target);
         string result = "";
+        long began = TimeProvider.System.GetTimestamp();
         await MergeCluster.RunAsync(servers, random.Pick(Layouts), async cluster =>
         {
             var run = new RandomMerge(cluster, random, mode is "optimistic");
@@ -35,7 +40,8 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOp
             result = $"{run._comparisons} comparisons, {run._repairs} orders of an operator";
         });
         long emptied = await CountEmptiedAsync(servers.Target) - before;
-        return $"{mode} {seed} [{option.ReplaceLineEndings(", ")}]: {result}, {emptied} tables emptied";
+        return $"{mode} {seed} [{option.ReplaceLineEndings(", ")}]: {result}, {emptied} tables emptied, "
+            + $"{TimeProvider.System.GetElapsedTime(began).TotalSeconds:F0} s";
     }
 
     private static async Task<long> CountEmptiedAsync(LocalServer target) =>
@@ -130,11 +136,17 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOp
             cluster.Log.Add("-- has caught up");
             await cluster.AssertMergedAsync(isLevel, mayBeWider: isOptimistic);
             _comparisons++;
+            _vainLooks = 0;
             _reached = _shards.Take(cluster.Shards.Count()).Min(shard => shard.Version);
             return true;
         }
 
-        _repairs += await cluster.TryRepairAsync() ? 1 : 0;
+        _vainLooks += isLevel ? 1 : 0;
+        if (await cluster.TryRepairAsync() || (_vainLooks >= LooksBeforeCopy && await cluster.TryEndWaitAsync()))
+        {
+            (_repairs, _vainLooks) = (_repairs + 1, 0);
+        }
+
         Assert.InRange(_repairs, 0, MaxRepairs);
         return false;
     }

@@ -150,6 +150,20 @@ internal sealed class Subtask : IAsyncDisposable
         return failed;
     }
 
+    /// <summary>Expects the stop for a gap, and gives the next runner a file that accepts it.</summary>
+    public async Task AcceptAsync(string kind, string words)
+    {
+        Assert.Contains($"[{kind}]", (await FailsAsync(TaskGaps.Code, words)).Message, StringComparison.Ordinal);
+        Accept(kind);
+    }
+
+    /// <summary>It counts from the next runner on.</summary>
+    public void Accept(string kind)
+    {
+        var accept = new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal) { [$"{Name}.*"] = [kind] };
+        Config = Config with { OwnSettings = Config.Settings with { Accept = accept } };
+    }
+
     public async Task AnswerAsync(DdlAnswer answer) =>
         Assert.IsNotType<StepOutcome.Failed>(await Runner.AnswerAsync(answer, _deadline.Token));
 

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 
@@ -9,6 +10,61 @@ namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 /// </summary>
 public sealed class OptimistComponentTests
 {
+    [Fact]
+    public void A_key_that_two_shards_redefine_at_once_is_not_dropped_after_it_was_added()
+    {
+        var world = new OptimistWorld(2, "a INT, b INT, UNIQUE KEY u (a, b)");
+        world.Settle();
+        world.Alter("t1", "DROP INDEX u", "ADD UNIQUE KEY u (a)");
+        world.Alter("t2", "DROP INDEX u", "ADD UNIQUE KEY u (a)");
+        world.Work("s1");
+        world.Work("s2");
+
+        world.Master();
+        world.Work("s2", 3);
+        world.Settle();
+
+        Assert.Equal("a", Assert.Single(world.Downstream.Index("u")!.Columns).Name);
+    }
+
+    [Fact]
+    public void A_source_reads_past_a_DDL_that_waits_for_its_own_later_order()
+    {
+        var world = new OptimistWorld(1);
+        var earlier = new DdlWait("1:10", OptimistWorld.Target, new("up", "other")) { Ddls = ["ALTER"] };
+        world.Alter("t1", "ADD COLUMN a INT");
+        world.Work("s1", 3);
+        world.Master();
+        var wentBack = new RunnerStatus { Ddl = earlier };
+        world.Hear("s1", wentBack);
+
+        Assert.IsType<DdlAnswer.Park>(Assert.Single(world.Hear("s1", wentBack)));
+
+        var parked = new RunnerStatus { Parked = new RunnerStatus().Parked.Add(earlier.Table, "") };
+        Assert.Empty(world.Hear("s1", parked));
+        world.Tester.Put(
+            OptimistWorld.Keys.OptimistOperations, OptimistWorld.Id("t1"),
+            new OptimistOperation(OptimistWorld.Target, ConflictStage.None) { Done = true });
+        Assert.IsType<DdlAnswer.Unpark>(Assert.Single(world.Hear("s1", parked)));
+    }
+
+    [Fact]
+    public void An_order_whose_statement_an_operator_has_skipped_does_not_block_the_lock()
+    {
+        var world = new OptimistWorld(1);
+        string position = $"{new LogPosition("log.000001", 10)}";
+        (DmKeys keys, ShardTableId table) = (OptimistWorld.Keys, OptimistWorld.Id("t1"));
+        world.Tester.Put(keys.OptimistInfos, table, new OptimistInfo(OptimistWorld.Target, position, ""));
+        world.Tester.Put(
+            keys.OptimistOperations, table, new(OptimistWorld.Target, ConflictStage.None) { Ddls = ["ALTER"] });
+        var skipped = new StatementRecord { Replaced = new StatementRecord().Replaced.Add(position, "") };
+        world.Tester.Put(keys.Statements, new SubtaskId("s1", "task"), skipped);
+
+        world.Hear("s1", new RunnerStatus { Position = position });
+
+        Assert.Equal(["t1 none done"], world.Told);
+    }
+
     [Fact]
     public void A_lock_is_changing_while_a_table_is_published_with_a_column_that_the_target_has_renamed()
     {

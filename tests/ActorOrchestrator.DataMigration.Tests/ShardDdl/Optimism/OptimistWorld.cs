@@ -136,6 +136,19 @@ internal sealed class OptimistWorld : IReactor
         return ruling;
     }
 
+    /// <summary>Lets a worker speak once for a runner that the test has made up.</summary>
+    public ImmutableArray<DdlAnswer> Hear(string source, RunnerStatus runner)
+    {
+        ImmutableArray<DdlAnswer> answers = [];
+        Run((snapshot, context) =>
+        {
+            var work = new WorkerTick(Keys, source, "1", snapshot, context, CrewStatus.None);
+            answers = OptimistShard.Speak(work, new ShardId("task", source), runner);
+            return work.Groups;
+        });
+        return answers;
+    }
+
     public void Work(string source, int times)
     {
         for (int time = 0; time < times; time++)

@@ -26,6 +26,7 @@ public sealed class CorrectedTaskTests
         await rig.WorkAndAnswerAsync(rig.Runner());
 
         rig.Config = rig.Config with { Routes = Merge };
+        rig.AcceptEarlierRows();
         rig.Log(
             "{'op':'update','table':'shard_1.t_1','key':{'id':1},'row':{'a':'stays where it is'}}",
             "{'op':'insert','table':'shard_1.t_1','row':{'id':2,'a':'new','b':3}}", Insert("shard_1.t_2", 4, "x"));
@@ -36,27 +37,27 @@ public sealed class CorrectedTaskTests
     }
 
     [Fact]
-    public async Task A_table_that_is_admitted_later_is_named_by_every_runner_until_it_is_excluded_again()
+    public async Task A_table_that_is_admitted_later_stops_every_runner_until_it_is_excluded_again()
     {
         var rig = new RunnerRig();
         var without = new BlockAllowList { IgnoreTables = [new TableRule("*", "other")] };
         rig.Config = rig.Config with { Filter = without };
         rig.Log(Insert("shard_1.other", 1, "x"), Insert("shard_1.t_1", 1, "x"));
-        Assert.Empty(await WarningsAsync(rig, epoch: 1));
+        Assert.Empty(await StopsAsync(rig, epoch: 1));
 
         rig.Config = rig.Config with { Filter = new BlockAllowList() };
-        string warning = Assert.Single(await WarningsAsync(rig, epoch: 2));
+        string warning = Assert.Single(await StopsAsync(rig, epoch: 2));
         rig.Log(Insert("shard_1.other", 2, "y"));
 
         Assert.Contains("earlier rows of `shard_1`.`other`. ", warning, StringComparison.Ordinal);
-        Assert.Equal(warning, Assert.Single(await WarningsAsync(rig, epoch: 3)));
-        Assert.Equal(warning, Assert.Single(await WarningsAsync(rig, epoch: 4)));
+        Assert.Equal(warning, Assert.Single(await StopsAsync(rig, epoch: 3)));
+        Assert.Equal(warning, Assert.Single(await StopsAsync(rig, epoch: 4)));
         rig.Config = rig.Config with { Filter = without };
-        Assert.Empty(await WarningsAsync(rig, epoch: 5));
+        Assert.Empty(await StopsAsync(rig, epoch: 5));
     }
 
     [Fact]
-    public async Task A_table_with_another_route_is_named_until_it_is_dropped()
+    public async Task A_table_with_another_route_stops_the_task_until_that_is_accepted()
     {
         var rig = new RunnerRig();
         rig.Log(Insert("shard_1.other", 1, "x"));
@@ -64,11 +65,9 @@ public sealed class CorrectedTaskTests
 
         rig.Config = rig.Config with { Routes = [.. Merge, new RouteRule("shard_1", "other", "db", "elsewhere")] };
 
-        Assert.Contains("`other`", Assert.Single(await WarningsAsync(rig, epoch: 2)), StringComparison.Ordinal);
-        rig.Log(Ddl("DROP TABLE other"));
-        Assert.Empty(await WarningsAsync(rig, epoch: 3));
-        rig.Log(Ddl("CREATE TABLE other (id INT PRIMARY KEY)"));
-        Assert.Empty(await WarningsAsync(rig, epoch: 4));
+        Assert.Contains("`other`", Assert.Single(await StopsAsync(rig, epoch: 2)), StringComparison.Ordinal);
+        rig.AcceptEarlierRows();
+        Assert.Empty(await StopsAsync(rig, epoch: 3));
     }
 
     [Fact]
@@ -82,6 +81,7 @@ public sealed class CorrectedTaskTests
         Assert.IsType<StepOutcome.Idle>(await WorkAsync(rig.Runner()));
 
         rig.Config = rig.Config with { Routes = Merge };
+        rig.AcceptEarlierRows();
         rig.Log(Ddl("ALTER TABLE t_2 ADD COLUMN b INT"));
         Assert.IsType<StepOutcome.Idle>(await rig.WorkAndAnswerAsync(rig.Runner(epoch: 2)));
 
@@ -102,6 +102,7 @@ public sealed class CorrectedTaskTests
         rig.Replaced = rig.Replaced.Add(failed.Statement, "");
 
         rig.Config = rig.Config with { Filter = new BlockAllowList() };
+        rig.AcceptEarlierRows();
         rig.Log(
             "{'op':'begin'}", Insert("shard_1.t_1", 7, "x"),
             "{'op':'insert','table':'shard_1.other','row':{'id':2,'d':1.2345}}", "{'op':'commit'}");
@@ -200,10 +201,9 @@ public sealed class CorrectedTaskTests
         Assert.DoesNotContain("--remove-meta", why ?? "", StringComparison.Ordinal);
     }
 
-    private static async Task<ImmutableArray<string>> WarningsAsync(RunnerRig rig, long epoch)
+    private static async Task<ImmutableArray<string>> StopsAsync(RunnerRig rig, long epoch)
     {
         await using SubtaskRunner runner = rig.Runner(epoch);
-        Assert.IsType<StepOutcome.Idle>(await WorkAsync(runner));
-        return runner.Status.Warnings;
+        return await WorkAsync(runner) is StepOutcome.Failed failed ? [failed.Message] : [];
     }
 }

@@ -49,6 +49,7 @@ public sealed class ForcedSchemaTests
     public async Task A_table_that_was_dropped_or_never_known_can_be_given_a_schema(string table)
     {
         var rig = new RunnerRig(ShardMode.Optimistic);
+        rig.Config = rig.Config with { OwnSettings = new SubtaskSettings { FollowShards = false } };
         rig.Log(Ddl("ALTER TABLE t_1 RENAME COLUMN a TO n"), Ddl("DROP TABLE t_2"), Insert($"shard_1.{table}", 1, "x"));
         StepOutcome stuck = await rig.WorkAndAnswerAsync(rig.Runner(), Park);
         Assert.Equal("AO-WRK-4215", Assert.IsType<StepOutcome.Failed>(stuck).Code);

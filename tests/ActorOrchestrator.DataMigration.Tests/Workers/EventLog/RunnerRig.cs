@@ -63,6 +63,12 @@ internal sealed class RunnerRig
 
     public static string Ddl(string sql) => $"{{'op':'ddl','schema':'shard_1','sql':'{sql}'}}";
 
+    public void AcceptEarlierRows()
+    {
+        var all = new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal) { ["*.*"] = ["earlier-rows"] };
+        Config = Config with { OwnSettings = Config.Settings with { Accept = all } };
+    }
+
     public SubtaskRunner Runner(long epoch = 1)
     {
         var setting =

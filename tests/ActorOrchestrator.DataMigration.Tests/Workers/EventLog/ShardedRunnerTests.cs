@@ -126,6 +126,7 @@ public sealed class ShardedRunnerTests
     public async Task A_dropped_table_holds_nobody_up_and_leaves_its_rows()
     {
         var rig = new RunnerRig(ShardMode.Pessimistic);
+        rig.Config = rig.Config with { OwnSettings = new SubtaskSettings { FollowShards = false } };
         rig.Log(
             Insert("shard_1.t_2", 5, "kept"), Ddl("ALTER TABLE t_1 ADD COLUMN b INT"), Insert("shard_1.t_2", 6, "late"),
             Ddl("DROP TABLE t_2"), "{'op':'insert','table':'shard_1.t_1','row':{'id':1,'b':1}}",

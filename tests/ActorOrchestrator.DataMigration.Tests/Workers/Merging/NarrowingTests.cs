@@ -1,6 +1,8 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Tests.Workers.Changes;
 using ActorOrchestrator.DataMigration.Workers.Merging;
+using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.DataMigration.Workers.Sync;
 using ActorOrchestrator.MySql;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.Merging;
@@ -52,7 +54,7 @@ public sealed class NarrowingTests
     }
 
     [Fact]
-    public void The_warning_outlasts_a_widening_follows_a_rename_and_ends_with_the_column()
+    public void The_gap_outlasts_a_widening_follows_a_rename_and_ends_with_the_column()
     {
         ServerLog log = LogOf("DATETIME(6)");
 
@@ -60,7 +62,7 @@ public sealed class NarrowingTests
         Assert.Equal((false, true), (Names(log, "a"), Names(log, "b")));
 
         log.Run("ALTER TABLE t1 DROP b");
-        Assert.Empty(MergeWarnings.Of(log.State, log.Config));
+        Assert.Null(GapsOf(log).Hindrance(log.State));
     }
 
     [Theory]
@@ -88,6 +90,9 @@ public sealed class NarrowingTests
         return log;
     }
 
-    private static bool Names(ServerLog log, string column) => MergeWarnings.Of(log.State, log.Config)
-        .Any(warning => warning.Contains($"`up`.`t` (`up`.`t1` has narrowed `{column}`)", StringComparison.Ordinal));
+    private static KnownGaps GapsOf(ServerLog log) =>
+        new(log.Config, new SyncCore(log.Config, ImmutableSortedDictionary<string, string>.Empty, []).Merges);
+
+    private static bool Names(ServerLog log, string column) =>
+        GapsOf(log).Hindrance(log.State)?.Contains($"`t1` has narrowed `{column}`", StringComparison.Ordinal) is true;
 }
