@@ -126,7 +126,7 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4830",
             "A rule of a task has no effect.",
-            "It matches no table of its sources, or another rule takes precedence. An exclusion or an event filter "
+            "It matches no table of its sources, or another rule takes precedence. An exclusion or a filter "
                 + "that is overridden, or names something that does not exist, is an error.",
             "Correct its names. For tables that will be created later, use a wildcard."),
         new(

@@ -25,16 +25,13 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
         foreach ((string name, EventFilter rule) in task.Filters)
         {
-            RoutedTables[] users = Using(name, one => one.FilterRules);
-            if (CheckNames($"filters.{name}", rule.SchemaPattern, rule.TablePattern, users))
-            {
-                CheckMoved($"filters.{name}", rule.SchemaPattern, rule.TablePattern, users);
-            }
+            CheckFilter($"filters.{name}", rule.SchemaPattern, rule.TablePattern, Using(name, one => one.FilterRules));
         }
 
         foreach ((string name, ExpressionFilter rule) in task.ExpressionFilter)
         {
-            CheckMoved($"expression-filter.{name}", rule.Schema, rule.Table, Using(name, one => one.ExpressionFilters));
+            RoutedTables[] users = Using(name, one => one.ExpressionFilters);
+            CheckFilter($"expression-filter.{name}", rule.Schema, rule.Table, users);
         }
 
         // The filters of a source's own file come before those of the task.
@@ -103,6 +100,14 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
         foreach ((int at, TableRule rule) in list.IgnoreTables.Index())
         {
             CheckExclusion($"{path}.ignore-tables[{at}]", rule.DbName, rule.TblName, users);
+        }
+    }
+
+    private void CheckFilter(string path, string schema, string table, RoutedTables[] users)
+    {
+        if (CheckNames(path, schema, table, users))
+        {
+            CheckMoved(path, schema, table, users);
         }
     }
 

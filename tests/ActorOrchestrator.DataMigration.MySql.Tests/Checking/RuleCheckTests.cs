@@ -71,6 +71,16 @@ public sealed class RuleCheckTests
         Assert.Equal(isError, Assert.Single(Check(task, Tables(task, 0, "shop.pay"), Tables(task, 1))).IsError);
     }
 
+    [Fact]
+    public void An_expression_filter_for_a_table_that_does_not_exist_is_an_error()
+    {
+        TaskConfig task = Read(
+            "expression-filters: [e]",
+            "expression-filter: { e: { schema: shop, table: pays, insert-value-expr: a = 1 } }");
+
+        Assert.True(Assert.Single(Check(task, Tables(task, 0, "shop.pay"), Tables(task, 1))).IsError);
+    }
+
     [Theory]
     [InlineData("east a.t, east b.t", "extract-schema")]
     [InlineData("east a.t1, east a.t2", "extract-table")]
