@@ -22,6 +22,9 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
     private ImmutableArray<string> _denied = [];
     private int _rows = Limits.FirstChunkRows;
 
+    /// <summary>The tables of the feed that the server has listed before.</summary>
+    public Func<IEnumerable<QualifiedName>> SeenTables { get; init; } = static () => [];
+
     /// <summary>Why the last attempt gave nothing; null if it gave something, or is not worth a warning.</summary>
     public Finding? Hindrance { get; private set; }
 
@@ -112,16 +115,18 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
     }
 
     /// <summary>MariaDB does not list a table at the moment when an ALTER TABLE replaces it with its copy. The snapshot
-    /// that repairs one statement of a migration often begins during the next one, so it asks for its tables by name.
-    /// </summary>
+    /// that repairs one statement of a migration often begins during the next one, so it asks by name for each table
+    /// that its rules name, or that the feed has seen before.</summary>
     private async Task<List<QualifiedName>> UnlistedAsync(
         SnapshotJob job, QualifiedName[] listed, CancellationToken stop)
     {
         List<QualifiedName> found = [];
-        foreach (TableRule rule in job.Tables.Distinct(StringComparer.Ordinal).Select(TableRule.Parse)
-            .Where(rule => rule is { IsNot: false, IsOneTable: true } && !Array.Exists(listed, rule.Matches)))
+        IEnumerable<QualifiedName> named =
+            from rule in job.Tables.Select(TableRule.Parse)
+            where rule is { IsNot: false, IsOneTable: true } && !Array.Exists(listed, rule.Matches)
+            select new QualifiedName(rule.Schema.Text, rule.Table.Text);
+        foreach (QualifiedName table in named.Union(SeenTables().Except(listed)))
         {
-            var table = new QualifiedName(rule.Schema.Text, rule.Table.Text);
             await _server.QueryAsync("START TRANSACTION READ ONLY", stop).ConfigureAwait(false);
             try
             {

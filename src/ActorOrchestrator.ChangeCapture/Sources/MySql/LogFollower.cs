@@ -39,7 +39,7 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             context.Spec, cursor, _from.Start, LogDialect.Of(host.Source.Server),
             DefinitionReader.TrackerOf(host.Source, context.Spec.Filter));
         _definitions = new DefinitionKeeper(context, host.Source, _window.Tables);
-        _chunks = new ChunkReader(context, server, _window.Tables);
+        _chunks = new ChunkReader(context, server, _window.Tables) { SeenTables = () => host.Source.State.Tables.Keys };
         _log = new SettledLog(this, host.Source, _from);
         _watch = new HostWatch(context, host.Source, choice);
         _wait = new SnapshotWait(context);
