@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Checking;
@@ -22,7 +23,7 @@ internal static class OwnWrites
     /// </summary>
     public static async Task<bool> IsOneServerAsync(SqlQuery target, SqlQuery source, CancellationToken stop)
     {
-        string name = $"'ao:{Guid.NewGuid():N}'";
+        string name = $"'ao:{RandomNumberGenerator.GetHexString(32, lowercase: true)}'";
         await target($"SELECT GET_LOCK({name},0)", stop).ConfigureAwait(false);
         bool isShared = await IsHeldAsync(source, name, stop).ConfigureAwait(false);
         await target($"SELECT RELEASE_LOCK({name})", stop).ConfigureAwait(false);

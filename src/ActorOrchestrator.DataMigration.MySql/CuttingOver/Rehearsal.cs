@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target;
@@ -134,7 +135,7 @@ internal static partial class Rehearsal
     }
 
     private static TableName AbsentBeside(MissingObject one) =>
-        one.Name with { Table = $"ao_rehearsal_{Guid.NewGuid():N}" };
+        one.Name with { Table = $"ao_rehearsal_{RandomNumberGenerator.GetHexString(32, lowercase: true)}" };
 
     /// <summary>A server lists the privileges that would do, with SUPER first and the narrowest last.</summary>
     private static string PrivilegeIn(MySqlException refusal) =>
