@@ -88,7 +88,7 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
     [InlineData("tables: ['!/w.audit/', w.*]", "has no effect: a later rule sends w.audit.")]
     [InlineData("tables: [w.*]\nrules: [{ table: w.user, where: id > 1 }]", "The rule for w.user matches no table")]
     [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: users.phone }", "No c")]
-    [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.mask.with.3.chars: .*fone }", "No c")]
+    [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.mask.with.3.chars: .*.fon }", "No c")]
     [InlineData("tables: [w.*, '!w.audit', '!w.audit[s]', '!w.tmp_*', '!mysql.*']", null)]
     [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: .*.card.* }", null)]
     public async Task A_rule_that_withholds_nothing_is_an_error_unless_it_is_a_wildcard(string rules, string? error)
@@ -152,7 +152,8 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
     }
 
     private string ConnectorFile(string db, string setting) => Rig.Source(Server)
-        + $"debezium: {{ topic.prefix: p, database.include.list: {db}, include.schema.changes: false, {setting} }}";
+        + $"debezium: {{ topic.prefix: p, database.include.list: {db}, include.schema.changes: false, {setting} }}\n"
+        + Rig.AcceptMovedRows;
 
     private async Task<Rig> StartConnectorAsync(string db, string setting)
     {

@@ -140,7 +140,7 @@ public sealed class SourceValuesContract(SourceServers servers)
     public async Task A_filter_reads_a_text_that_travels_as_bytes()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (v CHAR(9) CHARSET sjis KEY)");
-        subtask.Config = subtask.Config with { ExpressionFilters = [new(subtask.Name, "t", "v = '東京'")] };
+        subtask.Config = subtask.Config with { ExpressionFilters = [new(subtask.Name, "t", "BINARY v = '東京'")] };
         await subtask.CatchUpAsync();
 
         await subtask.WriteAsync("INSERT INTO t VALUES ('東京'), ('大阪')");
