@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.MySql.Schemas;
@@ -49,6 +50,9 @@ public sealed class ChangeTable(
 
     /// <summary>The normalized names that the actors of other running versions read.</summary>
     internal ImmutableArray<string> NamesOfOtherVersions { get; init; } = [];
+
+    /// <summary>What the feed's column history holds of it.</summary>
+    internal ImmutableArray<AddedColumn> Added { get; init; } = [];
 
     /// <summary>Without <see cref="Definitions"/>, the columns that have MariaDB's type UUID.</summary>
     internal ImmutableArray<int> UuidColumns { get; init; } = [];

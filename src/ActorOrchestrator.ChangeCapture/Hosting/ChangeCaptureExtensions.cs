@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
@@ -60,6 +61,11 @@ public static class ChangeCaptureExtensions
         foreach (DeclaredFeed feed in options.DeclaredFeeds.Values)
         {
             services.AddSingleton<IHostedService>(provider => new DeclaredFeedApplier(feed, () => ScopeOf(provider)));
+            if (feed.HasActors)
+            {
+                services.AddSingleton<IHostedService>(provider => new MigrationReader(
+                    feed.Definition.Name, provider.GetRequiredService<KnownMigrations>(), () => ScopeOf(provider)));
+            }
         }
 
         return services.AddSingleton<IHostedService>(provider =>

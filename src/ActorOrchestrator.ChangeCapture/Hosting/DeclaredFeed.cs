@@ -23,6 +23,8 @@ internal sealed class DeclaredFeed(string name, FeedBuilder builder, string? set
         .. builder.Routes.OfType<ActorRoute>().Select(route => ActorVersions.LabelOf(name, route)),
     ];
 
+    public bool HasActors => builder.Routes.Any(route => route is ActorRoute);
+
     /// <summary>The tables whose changes would be lost if this version replaced the stored one.</summary>
     public string[] WouldDrop(FeedRecord stored) =>
     [

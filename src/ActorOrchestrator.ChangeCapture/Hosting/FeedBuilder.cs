@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Handlers;
@@ -9,6 +10,7 @@ using ActorOrchestrator.MySql.Files;
 using Akka;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 
 namespace ActorOrchestrator.ChangeCapture;
 
@@ -77,6 +79,8 @@ public sealed class FeedBuilder
     {
         ArgumentException.ThrowIfNullOrEmpty(kind);
         ArgumentNullException.ThrowIfNull(entityId);
+        UseCodec<T>(static (orchestrator, codec) =>
+            orchestrator.DefaultCodecs[typeof(Change<T>)] = MessageCodecs.Of(name: null, codec));
         return Add<T>(new ActorRoute(RuleOf(table), $"The route to the entities \"{kind}\"", typeof(T), CommandsOf));
 
         IEnumerable<JobCommand> CommandsOf(IServiceProvider services, Change change)
@@ -103,12 +107,12 @@ public sealed class FeedBuilder
         ArgumentException.ThrowIfNullOrEmpty(kind);
         ArgumentNullException.ThrowIfNull(jobId);
         ArgumentNullException.ThrowIfNull(value);
-        _services.PostConfigureAll<OrchestratorOptions>(orchestrator =>
+        UseCodec<T>((orchestrator, codec) =>
         {
             bool hasKind = orchestrator.Jobs.Exists(jobs => jobs.Name.Equals(kind, StringComparison.Ordinal));
             if (hasKind && !orchestrator.Messages.Exists(message => message.Type == typeof(Change<T>)))
             {
-                orchestrator.AddMessage<Change<T>>();
+                orchestrator.AddMessage(codec: codec);
             }
         });
         return Add<T>(new ActorRoute(RuleOf(table), $"The route to the jobs \"{kind}\"", typeof(T), CommandsOf));
@@ -160,6 +164,16 @@ public sealed class FeedBuilder
     internal HandlerSink CreateSink(IServiceProvider services, SinkContext feed) => feed.Spec.SendsDdl
         ? throw new SinkException("Handlers do not receive DDL statements. Remove ddl: true.", isFinal: true)
         : new HandlerSink(Routes, _timeout, services, feed);
+
+    /// <summary>Gives each orchestrator of the host a codec that knows the migrations of its feeds.</summary>
+    private void UseCodec<T>(Action<OrchestratorOptions, ICodec<Change<T>>> register)
+        where T : class
+    {
+        _services.TryAddSingleton<KnownMigrations>();
+        _services.AddSingleton<IPostConfigureOptions<OrchestratorOptions>>(provider =>
+            new PostConfigureOptions<OrchestratorOptions>(name: null, orchestrator =>
+                register(orchestrator, new ChangeCodec<T>(provider.GetRequiredService<KnownMigrations>()))));
+    }
 
     private FeedBuilder Add<T>(Route route)
         where T : class

@@ -32,7 +32,7 @@ internal sealed record OrchestratorSetting
             Root = value.Root ?? value.Reactors[0].Prefix;
             Reserved = new ReservedKeys(Root, value.ReservedPath);
             CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
-            Envelopes = new Envelopes(value.Messages);
+            Envelopes = new Envelopes(value.Messages, value.DefaultCodecs);
             RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
         }
     }

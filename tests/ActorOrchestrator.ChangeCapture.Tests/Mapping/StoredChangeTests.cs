@@ -99,7 +99,7 @@ public sealed class StoredChangeTests
 
         Assert.Matches("Commented.Comment.*new name of Note", refusal.Message);
         Assert.Matches(
-            "older version.* Longer.*DefaultValue.*ao inbox retry",
+            "older version.* Longer.*DefaultValue",
             Assert.Throws<FormatException>(() => new ChangeCodec<Longer>().Read(stored)).Message);
     }
 

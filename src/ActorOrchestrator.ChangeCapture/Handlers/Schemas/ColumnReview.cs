@@ -21,7 +21,7 @@ internal sealed class ColumnReview
     /// <param name="routes">Each with the names that the other versions of it read.</param>
     public ColumnReview(
         TableRule rule, QualifiedName[] formerTables, ColumnHistory history, ColumnEdits[] statements,
-        IEnumerable<ChangeTable> present, IEnumerable<(Route Route, string[][] Others)> routes)
+        IEnumerable<ChangeTable> present, (Route Route, string[][] Others)[] routes)
     {
         RoutedTables? known =
             history.Tables.FirstOrDefault(one => one.Rule.Equals($"{rule}", StringComparison.OrdinalIgnoreCase));
@@ -30,16 +30,26 @@ internal sealed class ColumnReview
         RoutedTables? renamed =
             history.Tables.FirstOrDefault(one => Array.Exists(formerTables, TableRule.Parse(one.Rule).Matches));
         _former = new FormerNames((known ?? renamed)?.Former ?? []);
-        _reused = (
+        ImmutableArray<AddedColumn> added = (known ?? renamed)?.Added ?? [];
+        List<(QualifiedName Table, string Name)> reused = [];
+        foreach ((ColumnEdits edits, QualifiedName table) in
             from edits in statements
             from table in edits.Tables.Where(name => rule.Matches(name) || formerTables.Contains(name)).TakeLast(1)
-            from name in _former.Follow(edits, rule.IsOneTable)
-            select (table, name)).ToLookup(one => one.table, one => one.name);
+            select (edits, table))
+        {
+            List<string> names = _former.Follow(edits, rule.IsOneTable);
+            reused.AddRange(names.Select(name => (table, name)));
+
+            // A stored change knows its columns only by their names.
+            added = names is [] ? AddedColumns.After(added, edits) : [];
+        }
+
+        _reused = reused.ToLookup(one => one.Table, one => one.Name);
         FormerName[] former = [.. _former.All];
         _tables =
         [
             .. present.Where(table => rule.Matches(table.Id))
-                .Select(table => new RowUpgrade(table, position: null, [], former, []).Table),
+                .Select(table => new RowUpgrade(table, position: null, [], former, [], []).Table),
         ];
 
         ImmutableSortedDictionary<string, ImmutableArray<string>>? read = known?.Read;
@@ -51,7 +61,9 @@ internal sealed class ColumnReview
                 StringComparer.Ordinal);
         }
 
-        Result = new RoutedTables($"{rule}") { Former = _former.All, Read = read };
+        // One of several tables may get a column that the others have long had, as when a new tenant is migrated.
+        bool keepsAdded = rule.IsOneTable && routes.Any(one => one.Route is ActorRoute);
+        Result = new RoutedTables($"{rule}") { Former = _former.All, Added = keepsAdded ? added : [], Read = read };
     }
 
     public RoutedTables Result { get; }

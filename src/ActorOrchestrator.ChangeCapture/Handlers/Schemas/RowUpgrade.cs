@@ -26,9 +26,10 @@ internal sealed class RowUpgrade
     /// <param name="statements">Those of the backlog on the table.</param>
     /// <param name="former">As of the end of the backlog.</param>
     /// <param name="otherVersions">See <see cref="ChangeTable.NamesOfOtherVersions"/>.</param>
+    /// <param name="added">See <see cref="ChangeTable.Added"/>.</param>
     public RowUpgrade(
         ChangeTable old, BinlogPosition? position, IEnumerable<ColumnEdits> statements, FormerName[] former,
-        ImmutableArray<string> otherVersions)
+        ImmutableArray<string> otherVersions, ImmutableArray<AddedColumn> added)
     {
         _columns = [.. old.Columns.Select((column, at) => new UpgradedColumn(column, at))];
         foreach (ColumnEdits edits in statements)
@@ -56,6 +57,7 @@ internal sealed class RowUpgrade
             Aliases = aliases,
             LostNames = [.. former.Select(one => one.Name).Where(name => IsFree(name, aliases))],
             NamesOfOtherVersions = otherVersions,
+            Added = added,
         };
     }
 
@@ -64,7 +66,20 @@ internal sealed class RowUpgrade
     public Change Apply(Change change) =>
         change with { Table = Table, Before = Apply(change.Before), After = Apply(change.After) };
 
+    /// <summary>What adding a column has given the rows of its table.</summary>
     /// <returns>Null if it depends on the row, the time or the session's time zone.</returns>
+    public static Cell? ValueOfExistingRows(ColumnSchema added, LoggedDdl ddl)
+    {
+        ColumnKind kind = LoggedDefinition.ColumnOf(added).Kind;
+        return added switch
+        {
+            { Generated: not null } or { IsAutoIncrement: true } => null,
+            { IsNullable: true, Default: null } => default(Cell),
+            { Default: { IsExpression: true, Text: DefaultValue.Now } } => TimeOf(ddl, kind, added.Type),
+            _ => ValueOf(added.Default ?? added.StandardDefault(), kind),
+        };
+    }
+
     private static Cell? ValueOf(DefaultValue value, ColumnKind kind)
     {
         if (value.IsExpression || kind is ColumnKind.Timestamp or ColumnKind.Geometry or ColumnKind.Point)
@@ -124,10 +139,7 @@ internal sealed class RowUpgrade
         foreach (AddColumn add in edits.Additions)
         {
             _aliases.RemoveAll(alias => Names.AreAlike(alias.Name, add.Column));
-            if (add.Definition.Column is { Generated: null, IsAutoIncrement: false } column)
-            {
-                Add(column, edits.Statement);
-            }
+            Add(add.Definition.Column, edits.Statement);
         }
 
         foreach (ModifyColumn change in edits.Parts.OfType<ModifyColumn>())
@@ -159,16 +171,9 @@ internal sealed class RowUpgrade
 
     private void Add(ColumnSchema definition, LoggedDdl ddl)
     {
-        ChangeColumn column = LoggedDefinition.ColumnOf(definition);
-        Cell? value = definition switch
+        if (ValueOfExistingRows(definition, ddl) is { } value && IndexOf(definition.Name) < 0)
         {
-            { IsNullable: true, Default: null } => default(Cell),
-            { Default: { IsExpression: true, Text: DefaultValue.Now } } => TimeOf(ddl, column.Kind, definition.Type),
-            _ => ValueOf(definition.Default ?? definition.StandardDefault(), column.Kind),
-        };
-        if (value is not null && IndexOf(definition.Name) < 0)
-        {
-            _columns.Add(new(column, Source: null) { Added = definition, Value = value.Value });
+            _columns.Add(new(LoggedDefinition.ColumnOf(definition), Source: null) { Added = definition, Value = value });
         }
     }
 

@@ -57,7 +57,7 @@ internal sealed class SchemaReview
             .. routes.GroupBy(route => $"{route.Tables}", StringComparer.OrdinalIgnoreCase).Select(same =>
                 new ColumnReview(
                     same.First().Tables, _renamed.FormerNamesOf(same.First().Tables), history,
-                    news, tables, same.Select(route => (route, OthersOf(route))))),
+                    news, tables, [.. same.Select(route => (route, OthersOf(route)))])),
         ];
         _history = new ColumnHistory
         {
@@ -188,18 +188,17 @@ internal sealed class SchemaReview
     {
         QualifiedName[] names = [.. _renamed.NamesOf(table.Id)];
         ColumnEdits[] statements = [.. _backlog.Where(edits => edits.Tables.Intersect(names).Any())];
-        FormerName[] former =
-        [
-            .. _history.Tables.Where(one => TableRule.Parse(one.Rule).Matches(table.Id)).SelectMany(one => one.Former),
-        ];
+        RoutedTables[] histories = [.. _history.Tables.Where(one => TableRule.Parse(one.Rule).Matches(table.Id))];
+        FormerName[] former = [.. histories.SelectMany(one => one.Former)];
+        ImmutableArray<AddedColumn> added = [.. histories.SelectMany(one => one.Added)];
         ImmutableArray<string> others =
         [
             .. _routes.Where(route => route.Tables.Matches(table.Id)).SelectMany(OthersOf).SelectMany(other => other)
                 .Distinct(StringComparer.Ordinal),
         ];
-        return statements is [] && former is [] && others.IsEmpty
+        return statements is [] && former is [] && others.IsEmpty && added.IsEmpty
             ? null
-            : new RowUpgrade(table, position, statements, former, others);
+            : new RowUpgrade(table, position, statements, former, others, added);
     }
 
     private static ChangeTable AsSent(ChangeTable table, ColumnRules rules)

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Mapping;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
@@ -43,36 +44,63 @@ internal sealed record StoredTable(int V, string Schema, string Table, StoredCol
         };
     }
 
-    /// <summary>The table that the receiver's type is mapped from.</summary>
+    /// <summary>The table that the receiver's type is mapped from, after the migrations since it was stored.</summary>
+    /// <param name="type">Of the rows.</param>
+    /// <param name="history">Null if it is unknown.</param>
+    /// <param name="changed">The added columns that were not stored, and did not have the migration's value.</param>
+    /// <returns>Also the values of the columns that follow the stored ones.</returns>
     /// <exception cref="FormatException">A member would get a default, although the row may have had its value.
     /// </exception>
-    public ChangeTable For(Type type)
+    public (ChangeTable Table, Cell[] Added) For(Type type, RoutedTables? history, string[] changed)
     {
         if (V is not Format)
         {
             throw new FormatException("A newer release has stored the change.");
         }
 
-        var table = new ChangeTable(Schema, Table, [.. Columns.Select(one => new ChangeColumn(one.Name, one.Kind))], [])
-        {
-            Conventions = Conventions,
-            Aliases =
-                [.. Columns.SelectMany((one, at) => (one.Aliases ?? []).Select(name => new ColumnAlias(name, at)))],
-            LostNames = [.. Lost ?? []],
-            UuidColumns = IndexesOf(column => column.IsUuid),
-            LaterRequired = IndexesOf(column => column.BecomesRequired),
-        };
+        ImmutableArray<FormerName> former = history?.Former ?? [];
+        ImmutableArray<ColumnAlias> aliases =
+            [.. Columns.SelectMany((one, at) => (one.Aliases ?? []).Select(name => new ColumnAlias(name, at)))];
+        ChangeTable stored = TableOf(Columns, aliases);
+        IEnumerable<ColumnAlias> renamed =
+            from name in former
+            where name.Column is not null && stored.Resolve(name.Column) < 0 && stored.Resolve(name.Name) >= 0
+            select new ColumnAlias(name.Column!, stored.Resolve(name.Name));
+        aliases = [.. aliases, .. renamed.DistinctBy(alias => alias.Name, StringComparer.Ordinal)];
+        stored = TableOf(Columns, aliases);
+
+        AddedColumn[] added =
+        [
+            .. (history?.Added ?? []).Where(column => stored.Resolve(column.Name) < 0
+                && !changed.Any(name => Names.AreAlike(PresentNameOf(name), column.Name))),
+        ];
+        ChangeTable table = TableOf(
+            [.. Columns, .. added.Select(one => new StoredColumn(one.Name, one.Kind) { BecomesRequired = one.IsRequired })],
+            aliases);
         RequireNoLaterMember(type, table);
-        return table;
+        return (table, [.. added.Select(column => StoredCell.Read(column.Value, column.Kind))]);
+
+        string PresentNameOf(string name) => former.FirstOrDefault(one => Names.AreAlike(one.Name, name))?.Column ?? name;
     }
 
     private static string[]? OrNull(IEnumerable<string> names) => names.ToArray() is [_, ..] some ? some : null;
 
-    private ImmutableArray<int> IndexesOf(Func<StoredColumn, bool> holds) =>
-        [.. Enumerable.Range(0, Columns.Length).Where(at => holds(Columns[at]))];
+    private ChangeTable TableOf(StoredColumn[] columns, ImmutableArray<ColumnAlias> aliases)
+    {
+        return new ChangeTable(Schema, Table, [.. columns.Select(one => new ChangeColumn(one.Name, one.Kind))], [])
+        {
+            Conventions = Conventions,
+            Aliases = aliases,
+            LostNames = [.. Lost ?? []],
+            UuidColumns = IndexesOf(column => column.IsUuid),
+            LaterRequired = IndexesOf(column => column.BecomesRequired),
+        };
 
-    /// <summary>A change that was stored before a deploy lacks the columns that only the new version reads, and cannot
-    /// know the new name of a column.</summary>
+        ImmutableArray<int> IndexesOf(Func<StoredColumn, bool> holds) =>
+            [.. Enumerable.Range(0, columns.Length).Where(at => holds(columns[at]))];
+    }
+
+    /// <summary>A change that was stored before a deploy lacks the columns that only the new version reads.</summary>
     private void RequireNoLaterMember(Type type, ChangeTable table)
     {
         if (MappingPlan.Inspect(type, table, out _) is not { } plan)
@@ -89,9 +117,10 @@ internal sealed record StoredTable(int V, string Schema, string Table, StoredCol
         {
             string rename = unread is [] ? "" : $", which may be the new name of {string.Join(" or ", unread)}";
             throw new FormatException(
-                $"An older version has stored the change without a column for {later}{rename}. Deploy a version in "
-                + "which the member has a [DefaultValue], run `ao inbox retry KIND --all-jobs --now`, and then send a "
-                + $"snapshot of {table}.");
+                $"An older version has stored the change without a column for {later}{rename}. If a later "
+                + "migration has added or renamed the column, a retry succeeds once the feed has read it. Otherwise, "
+                + "deploy a version in which the member has a [DefaultValue], and then send a snapshot of "
+                + $"{table}.");
         }
     }
 }

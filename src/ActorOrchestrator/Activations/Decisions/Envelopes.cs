@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Activations;
 
 /// <summary>Encodes and decodes messages by the codecs of <c>AddMessage</c>. Nothing else chooses a type. Pure.
 /// </summary>
-internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
+internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Type, InputCodec>? defaults = null)
 {
     // W3C Trace Context asks for this much to be passed on.
     private const int MaxTraceStateLength = 512;
@@ -21,7 +21,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     private readonly Dictionary<Type, InputCodec> _byType =
         codecs.DistinctBy(codec => codec.Type).ToDictionary(codec => codec.Type);
 
-    private readonly ConcurrentDictionary<Type, InputCodec> _defaults = [];
+    private readonly ConcurrentDictionary<Type, InputCodec> _defaults = new(defaults ?? []);
 
     /// <summary>Adds the sender's trace, if it has one.</summary>
     public static Envelope Traced(Envelope envelope, Activity? span) => span is { IdFormat: ActivityIdFormat.W3C }

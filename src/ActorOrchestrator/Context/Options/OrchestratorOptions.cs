@@ -218,6 +218,10 @@ public sealed partial class OrchestratorOptions
     /// <summary>See <c>AddMessage</c>.</summary>
     internal List<InputCodec> Messages { get; } = [];
 
+    /// <summary>What an entity's command of a type gets instead of the default, unless it is in
+    /// <see cref="Messages"/>. Their names need not be unique.</summary>
+    internal Dictionary<Type, InputCodec> DefaultCodecs { get; } = [];
+
     /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
     internal bool HasJobs => Jobs.Count > 0 || RunsJobs;
 
