@@ -106,11 +106,6 @@ internal static class Errors
             "It is misspelled, the table does not exist yet, or the account cannot see it.",
             "Correct the rule, unless the table will be created later."),
         new(
-            "AO-CAP-8127",
-            "A column that actors read has taken the name of another.",
-            "The feed sends the table again. But if the column chooses the actor, the former actors keep their rows.",
-            "If it does, remove those rows from the actors."),
-        new(
             "AO-CAP-8128",
             "Rows were sent with an inexact table definition.",
             "The feed started before a DDL, or a DDL was not logged. Names, types and values are those of the binlog.",

@@ -1,3 +1,5 @@
+using ActorOrchestrator.DataMigration.Configuration;
+
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
 /// <summary>Collects findings, but for those that the task ignores.</summary>
@@ -8,11 +10,13 @@ internal sealed class CheckReport(ImmutableHashSet<string> ignored)
 
     private readonly List<CheckFinding> _shown = [];
     private readonly Dictionary<CheckFinding, int> _counts = [];
+    private readonly List<(TableName Table, string Kind)> _gaps = [];
+    private (TaskGaps Accepted, CheckFinding Finding)? _lastGap;
 
     /// <summary>Errors first.</summary>
     public ImmutableArray<CheckFinding> Findings =>
     [
-        .. _shown
+        .. _shown.Select(WithAcceptLine)
             .Concat(_counts.Where(kind => kind.Value > ShownPerKind)
                 .Select(kind => kind.Key with { Message = $"And {kind.Value - ShownPerKind} more of this kind." }))
             .OrderBy(one => !one.IsError).ThenBy(one => one.Code, StringComparer.Ordinal),
@@ -29,6 +33,21 @@ internal sealed class CheckReport(ImmutableHashSet<string> ignored)
 
     public void Warn(string code, string item, string message) => Add(code, isError: false, item, message);
 
+    /// <summary>An error, unless the task accepts that kind of gap for a table of the source.</summary>
+    public void Gap(string code, string item, string message, SubtaskConfig config, TableName table, string kind)
+    {
+        var accepted = new TaskGaps(config);
+        if (accepted.Accepts(table, kind) || ignored.Contains(item))
+        {
+            return;
+        }
+
+        int shown = _shown.Count;
+        Error(code, item, message);
+        _gaps.Add((table, kind));
+        _lastGap = _shown.Count > shown ? (accepted, _shown[^1]) : _lastGap;
+    }
+
     public void Add(string code, bool isError, string item, string message)
     {
         var kind = new CheckFinding(code, isError, item, "");
@@ -38,4 +57,10 @@ internal sealed class CheckReport(ImmutableHashSet<string> ignored)
             _shown.Add(kind with { Message = message });
         }
     }
+
+    /// <summary>A file can have the field only once, so one line has all gaps.</summary>
+    private CheckFinding WithAcceptLine(CheckFinding finding) =>
+        _lastGap is var (accepted, last) && ReferenceEquals(finding, last)
+            ? finding with { Message = $"{finding.Message} To accept the gaps, write {accepted.LineWith(_gaps)}" }
+            : finding;
 }

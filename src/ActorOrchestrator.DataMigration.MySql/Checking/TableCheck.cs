@@ -97,10 +97,11 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
     {
         foreach (ForeignKey key in table.Schema.ForeignKeys.Where(key => rules.WhyNot(table.Name, key) is not null))
         {
-            if (Follows && !config.Settings.AllowCascades && !server.Profile.LogsCascades
-                && rules.Loss(table.Name, key) is { } loss)
+            if (Follows && !server.Profile.LogsCascades && rules.Loss(table.Name, key) is { } loss)
             {
-                report.Error("AO-CHK-4812", CheckItems.Cascades, $"{server.Name}: {loss}");
+                report.Gap(
+                    "AO-CHK-4812", CheckItems.Cascades, $"{server.Name}: {loss}", config, table.Name,
+                    TaskGaps.Cascades);
             }
             else
             {
@@ -154,9 +155,11 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 + server.Grant("LOCK TABLES", table.Name.Schema));
         }
 
-        foreach (string warning in ColumnWarnings.OfZones(table.Name, table.Schema))
+        foreach (string problem in ColumnWarnings.OfShown(table.Name, table.Schema))
         {
-            report.Warn("AO-CHK-4811", CheckItems.Tables, $"{server.Name}: {warning}");
+            report.Gap(
+                "AO-CHK-4811", CheckItems.Tables, $"{server.Name}: {problem}", config, table.Name,
+                TaskGaps.InexactValues);
         }
 
         foreach ((string column, string value) in table.Shard)
@@ -177,7 +180,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             .Select(column => column.Name).Where(column => table.Schema.Column(column) is null);
         foreach (string column in unknown.Distinct(StringComparer.Ordinal))
         {
-            report.Warn(
+            report.Error(
                 "AO-CHK-4811", CheckItems.Tables,
                 $"{server.Name}: {table.Name} has no column {Quoted.Write(column)}. Correct its expression-filter.");
         }

@@ -69,10 +69,15 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
     public async Task<MovedTable[]> CheckTablesAsync(
         IReadOnlyList<MovedTable> tables, bool isNew, CancellationToken stop)
     {
-        foreach (string trigger in await TargetTriggers
+        foreach ((TableName target, string problem) in await TargetTriggers
             .FindAsync(tables.Select(table => table.Target), sql => server.QueryAsync(sql, stop)).ConfigureAwait(false))
         {
-            report.Error("AO-CHK-4831", CheckItems.TargetTrigger, trigger);
+            foreach (MovedTable table in tables.Where(table => table.Target == target))
+            {
+                report.Gap(
+                    "AO-CHK-4831", CheckItems.TargetTrigger, problem, report.Sources[table.Source].Config, table.Name,
+                    TaskGaps.TargetTriggers);
+            }
         }
 
         List<string[]> rows = await server

@@ -8,9 +8,10 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// <remarks>The process list has a connection's user name, but neither its account nor its active roles. So a user
 /// counts as privileged if any account of that name is, or can become so through a role.</remarks>
 /// <param name="server">To be closed.</param>
+/// <param name="name">Of the server, in the sentences.</param>
 /// <param name="ownUsers">Those of the task.</param>
 /// <param name="isWritten">Whether a task writes to this server.</param>
-internal sealed partial class PrivilegedConnections(SourceServer server, string[] ownUsers, bool isWritten)
+internal sealed partial class PrivilegedConnections(SourceServer server, string name, string[] ownUsers, bool isWritten)
 {
     private const int MaxShown = 10;
 
@@ -63,9 +64,9 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string[
     {
         string who = $"The user {session.User} (connection {session.Id} from {session.Host})";
         return isCertain
-            ? $"{who} can write to {server.Name} through read_only. Disconnect it; or revoke "
+            ? $"{who} can write to {name} through read_only. Disconnect it; or revoke "
                 + $"{string.Join(" and ", server.ReadOnlyOverrides)} from it and its roles, and let it reconnect."
-            : $"{who} may be able to write to {server.Name} through read_only. Disconnect it; or, to let the cutover "
+            : $"{who} may be able to write to {name} through read_only. Disconnect it; or, to let the cutover "
                 + $"read its privileges, run there: GRANT SELECT ON mysql.* TO {account};";
     }
 

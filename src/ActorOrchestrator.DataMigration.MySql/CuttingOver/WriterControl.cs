@@ -90,7 +90,8 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             }
 
             bool isWritten = server.IsTarget || task.Record.Cutover is { StartsRollback: true };
-            sentences.AddRange(await new PrivilegedConnections(server, ownUsers, isWritten)
+            string name = topology.MayBeReplica(server) ? $"{server.Name} (a replica)" : server.Name;
+            sentences.AddRange(await new PrivilegedConnections(server, name, ownUsers, isWritten)
                 .DescribeAsync(task.Time, stop).ConfigureAwait(false));
         }
 

@@ -7,7 +7,8 @@ internal static class ColumnWarnings
     public static IEnumerable<string> OfShown(TableName table, TableSchema schema) =>
         schema.Columns.Where(ColumnCodec.MayHideElements)
             .Select(column => $"An element of {table}.{Quoted.Write(column.Name)} has a question mark. If the server "
-                + "shows it in place of an emoji, change the column to VARCHAR.");
+                + "shows it in place of an emoji, which the task cannot tell, change the column to VARCHAR.")
+            .Concat(OfZones(table, schema));
 
     public static IEnumerable<string> OfZones(TableName table, TableSchema schema) =>
         LocalTimes.ComputedInZone(schema).Select(column =>

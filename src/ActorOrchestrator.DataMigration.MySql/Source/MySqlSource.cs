@@ -52,6 +52,8 @@ internal sealed class MySqlSource(
         Hindrance = _log?.Hindrance ?? "",
         BinlogRetention = _scope.BinlogRetention,
         Unlogged = _log is null ? null : _scope.UnloggedAt(_log.Position),
+        UntrackedCascades = _scope.UntrackedCascades,
+        DifferingTargets = _validator?.Differing ?? [],
         Warnings =
         [
             .. _blocked?.Warnings ?? [], .. _validator?.Warnings ?? [], .. _scope.Warnings,

@@ -9,10 +9,14 @@ namespace ActorOrchestrator.DataMigration.MySql.Source;
 /// a subtask.</summary>
 internal sealed class ServerWatch : IAsyncDisposable
 {
+    /// <summary>The server can show a new key before its statement has arrived through the log.</summary>
+    private static readonly TimeSpan StatementDelay = TimeSpan.FromSeconds(5);
+
     private readonly SourceScope _scope;
     private ImmutableArray<SourceFinding> _reported;
     private object? _repeatable;
     private bool _isTarget;
+    private long? _untrackedSince;
 
     private ServerWatch(SourceScope scope, SourceMonitor source) => (_scope, Source) = (scope, source);
 
@@ -71,13 +75,13 @@ internal sealed class ServerWatch : IAsyncDisposable
     {
         IEnumerable<TableName> untracked =
             from table in Source.State.Tables
-            where table.Value.HasCascade && !Source.Server.LogsCascades && !_scope.Config.Settings.AllowCascades
+            where table.Value.HasCascade && !Source.Server.LogsCascades && !_scope.Keys.AcceptsLoss(table.Key)
                 && Tracked(table.Key, end)?.Schema.ForeignKeys.Any(key => key.Cascades) is false
             select (TableName)table.Key;
-        _scope.CascadeWarning = untracked.Order().Take(1).ToArray() is [var first]
-            ? $"{first} has a foreign key with CASCADE or SET NULL that the task has not created in the target, so the "
-                + $"changes that it makes are not moved. To get them, {_scope.StartOver}"
-            : null;
+        TableName[] found = [.. untracked.Order()];
+        _untrackedSince = found is [] ? null : _untrackedSince ?? _scope.Time.GetTimestamp();
+        _scope.UntrackedCascades =
+            _untrackedSince is { } since && _scope.Time.GetElapsedTime(since) >= StatementDelay ? [.. found] : [];
     }
 
     /// <summary>A server that logs its own cascades was not asked whether the target can repeat them. But it does not

@@ -76,7 +76,7 @@ internal static class SourceCatalogue
             "AO-SRC-4617",
             "The target cannot have a foreign key with CASCADE or SET NULL.",
             "Its parent is not migrated, or tables are merged. The binlog lacks the rows that such a key changes.",
-            "Do what the message says, or accept the loss with `ignore-checking-items: [foreign_key_cascade]`."),
+            "Do what the message says, or paste its `accept` line into the task file."),
         new(
             "AO-SRC-4618",
             "A logged statement cannot be replayed as is.",

@@ -34,8 +34,7 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public TimeProvider Time => context.Time;
 
-    public ImmutableArray<string> Warnings =>
-        [.. _findings, .. new[] { CascadeWarning }.OfType<string>(), .. GapWarnings(), .. _warnings];
+    public ImmutableArray<string> Warnings => [.. _findings, .. GapWarnings(), .. _warnings];
 
     /// <summary>Names the errant transactions that this connection has skipped; null for none.</summary>
     public string? Errant { get; set; }
@@ -43,8 +42,8 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     /// <summary>As the server has last reported it.</summary>
     public TimeSpan? BinlogRetention { get; set; }
 
-    /// <summary>Null while the target has all foreign keys that change rows.</summary>
-    public string? CascadeWarning { get; set; }
+    /// <inheritdoc cref="SourceProgress.UntrackedCascades"/>
+    public ImmutableArray<TableName> UntrackedCascades { get; set; } = [];
 
     /// <summary>All that were seen since the copy. Only the reader of the source adds to them.</summary>
     public LogGaps Gaps { get; set; }

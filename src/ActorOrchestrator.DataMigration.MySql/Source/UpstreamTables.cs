@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.MySql.Events;
@@ -34,8 +35,11 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
     {
         if (LossOf(scope, table, keys) is { } loss)
         {
+            string line = new TaskGaps(scope.Config).LineWith([(table, TaskGaps.Cascades)]);
             throw new RunnerException(
-                "AO-SRC-4617", $"{loss} Pause the task, run ao task update <file>, then {scope.Resume}");
+                "AO-SRC-4617",
+                $"{loss} To accept the loss, write {line} in the task file. Pause the task, run ao task update <file>, "
+                + $"then {scope.Resume}");
         }
     }
 
@@ -137,9 +141,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
     }
 
     private static string? LossOf(SourceScope scope, TableName table, IEnumerable<ForeignKey> keys) =>
-        scope.Config.Settings.AllowCascades
-            ? null
-            : keys.Select(key => scope.Keys.Loss(table, key)).FirstOrDefault(loss => loss is not null);
+        keys.Select(key => scope.Keys.Loss(table, key)).FirstOrDefault(loss => loss is not null);
 
     private async Task<Dictionary<TableName, string>> RecordedAsync(BinlogCheckpoint place, CancellationToken stop)
     {
@@ -203,8 +205,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
             CheckCascades(scope, table, keys);
         }
 
-        scope.Warn(ColumnWarnings.OfShown(table, definition.Schema));
-        scope.RequireInexact(table, ColumnWarnings.OfZones(table, definition.Schema));
+        scope.RequireInexact(table, ColumnWarnings.OfShown(table, definition.Schema));
         return definition;
     }
 

@@ -73,14 +73,20 @@ internal sealed class MySqlTarget : IServerTarget
         IEnumerable<TableName> tables, CancellationToken cancellationToken)
     {
         ImmutableArray<string> found = [];
-        await ExplainedAsync(async () => found = await TargetTriggers
-            .FindAsync(tables, sql => _lanes[0].QueryAsync(sql, cancellationToken)).ConfigureAwait(false))
-            .ConfigureAwait(false);
         await ExplainedAsync(async () => found =
-        [
-            .. await _repairs.WarningsAsync(_lanes[0], _store.Life, cancellationToken).ConfigureAwait(false), .. found,
-        ]).ConfigureAwait(false);
+            [.. await _repairs.WarningsAsync(_lanes[0], _store.Life, cancellationToken).ConfigureAwait(false)])
+            .ConfigureAwait(false);
         return _ddls.Warning is { } refused ? found.Insert(0, refused) : found;
+    }
+
+    public async ValueTask<ImmutableArray<(TableName Table, string Problem)>> FindTriggersAsync(
+        IEnumerable<TableName> tables, CancellationToken stop)
+    {
+        ImmutableArray<(TableName, string)> found = [];
+        await ExplainedAsync(async () => found =
+            await TargetTriggers.FindAsync(tables, sql => _lanes[0].QueryAsync(sql, stop)).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        return found;
     }
 
     public async ValueTask<bool?> HasRowsAsync(TableName table, CancellationToken stop)

@@ -9,13 +9,13 @@ internal static class TargetTriggers
 
     /// <param name="tables">By their names in the target.</param>
     /// <param name="query">Runs a query there.</param>
-    /// <returns>A warning for each trigger that the account can see.</returns>
-    public static async Task<ImmutableArray<string>> FindAsync(
+    /// <returns>The triggers that the account can see, each with its table as it was given.</returns>
+    public static async Task<ImmutableArray<(TableName Table, string Problem)>> FindAsync(
         IEnumerable<TableName> tables, Func<string, Task<List<string[]>>> query)
     {
         HashSet<TableName> exact = [.. tables];
-        HashSet<TableName> folded = [.. exact.Select(Folded)];
-        List<string> found = [];
+        ILookup<TableName, TableName> folded = exact.ToLookup(Folded);
+        List<(TableName, string)> found = [];
         foreach (string[] schemas in
             exact.Select(table => table.Schema).Distinct(StringComparer.Ordinal).Chunk(SchemasPerQuery))
         {
@@ -27,11 +27,12 @@ internal static class TargetTriggers
             found.AddRange(
                 from row in rows
                 let table = new TableName(row[0], row[1])
-                where row[3] is "0" ? exact.Contains(table) : folded.Contains(Folded(table))
+                from given in folded[Folded(table)]
+                where row[3] is not "0" || given == table
                 let trigger = table with { Table = row[2] }
-                select $"The target has the trigger {trigger} on {table}. It fires for the migrated rows, although "
-                    + "they include what the source's triggers did. Create it after the migration, and run there: "
-                    + $"DROP TRIGGER {trigger};");
+                select (given, $"The target has the trigger {trigger} on {table}. It fires for the migrated rows, "
+                    + "although they include what the source's triggers did. Create it after the migration, and run "
+                    + $"there: DROP TRIGGER {trigger};"));
         }
 
         return [.. found];

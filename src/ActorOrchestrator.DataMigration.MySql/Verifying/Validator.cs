@@ -30,6 +30,7 @@ internal sealed class Validator : IAsyncDisposable
 
     private ImmutableSortedDictionary<string, string>? _from;
     private volatile string[] _warnings = [];
+    private volatile TableName[] _differingNames = [];
 
     /// <param name="config">With its secrets in clear.</param>
     /// <param name="from">Where its subtask reads on.</param>
@@ -43,6 +44,9 @@ internal sealed class Validator : IAsyncDisposable
     public IEnumerable<string> Warnings => _running.Exception is { } defect
         ? [$"The validator has stopped: {defect.GetBaseException().Message}"]
         : _warnings;
+
+    /// <summary>By their names in the target.</summary>
+    public ImmutableArray<TableName> Differing => [.. _differingNames];
 
     public async ValueTask DisposeAsync()
     {
@@ -175,5 +179,6 @@ internal sealed class Validator : IAsyncDisposable
             trouble,
         ];
         _warnings = [.. sentences.OfType<string>()];
+        _differingNames = [.. _differing.Keys];
     }
 }

@@ -14,6 +14,9 @@ internal interface IServerTarget : ITarget
     /// <returns>Null if there is no such table, or if its definition cannot be read.</returns>
     ValueTask<TableSchema?> GetSchemaAsync(TableName table, CancellationToken stop);
 
+    ValueTask<ImmutableArray<(TableName Table, string Problem)>> FindTriggersAsync(
+        IEnumerable<TableName> tables, CancellationToken stop);
+
     /// <summary>Deletes the rows that have these values, in fenced transactions and without cascades.</summary>
     ValueTask DeleteRowsAsync(
         TableName table, ImmutableArray<(string Name, string Value)> columns, CancellationToken stop);

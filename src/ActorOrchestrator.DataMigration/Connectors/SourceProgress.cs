@@ -24,6 +24,12 @@ public sealed record SourceProgress
     /// <summary>Why the log that was read may lack changes of any table; null if nothing says so.</summary>
     internal string? Unlogged { get; init; }
 
+    /// <summary>The tables that have a cascading foreign key on the server, although the log has shown none.</summary>
+    internal ImmutableArray<TableName> UntrackedCascades { get; init; } = [];
+
+    /// <summary>The tables of the target in which a validator has found other rows than the source's.</summary>
+    internal ImmutableArray<TableName> DifferingTargets { get; init; } = [];
+
     /// <summary>How long the source keeps its binlog; null if that is unlimited or unknown.</summary>
     internal TimeSpan? BinlogRetention { get; init; }
 }

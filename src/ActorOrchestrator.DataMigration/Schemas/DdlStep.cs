@@ -144,10 +144,14 @@ internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsS
     [JsonIgnore]
     public bool IsUnlogged { get; init; }
 
-    /// <summary>Whether it corrects the keys after a comparison with the source. A target that refuses it warns, and
-    /// does not stop the task.</summary>
+    /// <summary>Whether it corrects the keys after a comparison with the source. A target that refuses it only
+    /// warns, unless there is a <see cref="StopIfRefused"/>.</summary>
     [JsonIgnore]
     public bool IsCorrection { get; init; }
+
+    /// <summary>For a correction that rows depend on, makes the error from a description of the refusal.</summary>
+    [JsonIgnore]
+    public Func<string, RunnerException>? StopIfRefused { get; init; }
 
     /// <summary>Whether a shard that has rows in the target executes it without the other shards.</summary>
     [JsonIgnore]

@@ -7,6 +7,8 @@ namespace ActorOrchestrator.DataMigration.Schemas;
 /// <param name="route">The target of a table; null if it is not moved.</param>
 internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?> route)
 {
+    private readonly TaskGaps _gaps = new(config);
+
     /// <summary>Why the target cannot have a key, and what to do about it; null if it can.</summary>
     public string? WhyNot(TableName table, ForeignKey key) => this switch
     {
@@ -54,11 +56,16 @@ internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?>
         };
     }
 
-    /// <summary>What the target would lose by a key, and what to do; null for nothing.</summary>
-    public string? Loss(TableName table, ForeignKey key) => key.Cascades && WhyNot(table, key) is { } why
-        ? $"{table} has a foreign key with CASCADE or SET NULL, whose changes the binlog lacks, and the target cannot "
-            + $"have that key. {why}, or accept the loss with {CheckItems.Field}: [{CheckItems.Cascades}]."
-        : null;
+    /// <summary>What the target would lose by a key, and what to do; null if the file accepts it, or for nothing.
+    /// </summary>
+    public string? Loss(TableName table, ForeignKey key) =>
+        key.Cascades && !AcceptsLoss(table) && WhyNot(table, key) is { } why
+            ? $"{table} has a foreign key with CASCADE or SET NULL, whose changes the binlog lacks, and the target "
+                + $"cannot have that key. {why}."
+            : null;
+
+    public bool AcceptsLoss(TableName table) =>
+        config.Settings.AllowCascades || _gaps.Accepts(table, TaskGaps.Cascades);
 
     // A merge that has accepted the loss may have begun without the keys.
     private bool IsMerged(ForeignKey key) =>

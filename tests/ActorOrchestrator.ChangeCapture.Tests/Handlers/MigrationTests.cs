@@ -231,9 +231,9 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Theory]
-    [InlineData("ALTER TABLE a DROP level, ADD level INT DEFAULT 6", "the former actors keep their rows")]
+    [InlineData("ALTER TABLE a DROP level, ADD level INT DEFAULT 6", "actors would keep their rows")]
     [InlineData("TRUNCATE a", "entities \"levels\" would keep them")]
-    public async Task The_status_names_what_a_statement_may_have_left_in_actors(string statement, string note)
+    public async Task A_statement_that_may_leave_rows_in_actors_stops_the_feed(string statement, string reason)
     {
         await using App app = await App.StartAsync(
             o => o.AddMySqlFeed("app", ConnectionString, feed => feed
@@ -243,8 +243,7 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
 
         await SqlAsync(statement);
 
-        await app.UntilAsync(
-            feed => HasNote(feed, note) || feed.Reason?.Contains(note, StringComparison.Ordinal) is true);
+        Assert.Equal("AO-CAP-8119", (await app.ReasonAsync(reason)).Code);
     }
 
     [Fact]

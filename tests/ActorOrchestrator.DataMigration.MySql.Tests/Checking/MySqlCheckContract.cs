@@ -58,6 +58,8 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData($"{Child})", Sharded, "W4812")]
     [InlineData($"{Child} ON DELETE CASCADE)", Sharded, "")]
     [InlineData($"{Child} ON DELETE CASCADE)", $"{Sharded}\nignore-checking-items: [foreign_key_cascade]", "W4812")]
+    [InlineData($"{Table}e (e ENUM('?') CHARSET utf8mb4 KEY)", "", "E4811")]
+    [InlineData($"{Table}e (e ENUM('?') CHARSET utf8mb4 KEY)", "accept: { a_b.e: [inexact-values] }", "")]
     [InlineData($"{Table}t2 LIKE a_b.t1", "", "W4813")]
     [InlineData(Wider, "shard-mode: pessimistic", "E4813")]
     [InlineData(Wider, "shard-mode: optimistic", "")]
@@ -92,10 +94,26 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
         await ExpectAsync(expected);
     }
 
+    [Fact]
+    public async Task One_line_of_the_check_accepts_all_gaps_that_it_has_found()
+    {
+        await servers.Source.ExecuteAsync($"{Table}e (e ENUM('?') CHARSET utf8mb4 KEY); {Child} ON DELETE CASCADE)");
+        await servers.Target.ExecuteAsync(
+            $"CREATE DATABASE a_b; {Table}e (e ENUM('?') CHARSET utf8mb4 KEY); {Trigger} a_b.e FOR EACH ROW DO 0");
+        const string Filter =
+            "block-allow-list: { b: { do-dbs: [a_b], ignore-tables: [{ db-name: a_b, tbl-name: t1 }] } }";
+
+        string line = (await ExpectAsync("E4811 E4812 E4831 W4830", Filter, "block-allow-list: b"))
+            .Select(finding => finding.Message.Split("write accept")).Single(parts => parts.Length is 2)[1];
+
+        Assert.Equal(": { a_b.c: [cascades], a_b.e: [inexact-values, target-triggers] }", line);
+        await ExpectAsync("W4812 W4830", $"{Filter}\naccept{line}", "block-allow-list: b");
+    }
+
     [Theory]
     [InlineData("delete-value-expr: v = 1", "E4805")]
     [InlineData("delete-value-expr: ID = 1, insert-value-expr: v = 1", "")]
-    [InlineData("insert-value-expr: x = 1", "W4811")]
+    [InlineData("insert-value-expr: x = 1", "E4811")]
     public async Task A_filter_needs_its_columns_in_the_row_image(string filter, string expected)
     {
         await servers.Source.ExecuteAsync("SET GLOBAL binlog_row_image = MINIMAL");

@@ -95,12 +95,13 @@ public sealed class KeyMirrorContract(SourceServers servers)
     }
 
     [Fact]
-    public async Task A_correction_that_the_target_refuses_is_reported_and_the_task_continues()
+    public async Task A_unique_key_that_the_target_refuses_stops_the_task_until_that_is_accepted()
     {
         await using Subtask subtask = await CopyAsync(Cascade);
         await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.c SET n = 0");
 
         await subtask.WriteAsync($"{Unlogged}; ALTER TABLE c ADD UNIQUE (n); {NextDdl}");
+        await subtask.AcceptAsync("unique-keys", "refused to correct");
         await subtask.CatchUpAsync();
         await subtask.WriteAsync("INSERT p VALUES (3)");
 

@@ -177,6 +177,7 @@ public sealed class SourceValuesContract(SourceServers servers)
     {
         await using Subtask subtask = await Subtask.OnAsync(
             servers, "CREATE TABLE t (id INT PRIMARY KEY, e ENUM('a', '😀')); INSERT INTO t VALUES (1, '😀')");
+        subtask.Accept("inexact-values");
 
         await subtask.FailsAsync("AO-SRC-4614", "`e`");
     }

@@ -9,21 +9,47 @@ public sealed class SourceWarningsContract(SourceServers servers)
     private const string Tables = "CREATE TABLE t (id INT PRIMARY KEY); CREATE TABLE u LIKE t; INSERT u VALUES (1)";
 
     [Fact]
-    public async Task A_trigger_in_the_target_is_named_after_a_ddl_and_at_each_connect_until_it_is_dropped()
+    public async Task A_trigger_in_the_target_stops_the_task_before_its_next_row_until_it_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
         await subtask.CatchUpAsync();
         await subtask.Target.ExecuteAsync($"USE {subtask.Name}; CREATE TRIGGER g AFTER INSERT ON t FOR EACH ROW DO 0");
+        Assert.Empty(await ReconnectAsync(subtask));
 
-        await subtask.WriteAsync("ALTER TABLE u ADD v INT");
+        await subtask.WriteAsync("INSERT t VALUES (1)");
+
+        await subtask.AcceptAsync("target-triggers", $"DROP TRIGGER `{subtask.Name}`.`g`");
+        Assert.Equal("0", await subtask.ShowAsync(subtask.Target, "SELECT COUNT(*) FROM t"));
+        await subtask.AssertEqualAsync();
+    }
+
+    [Fact]
+    public async Task An_element_that_may_be_an_emoji_stops_the_task_until_it_is_accepted()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (id INT KEY, e ENUM('a', 'why?') CHARSET utf8mb4); INSERT t VALUES (1, 2)");
+
+        await subtask.AcceptAsync("inexact-values", "has a question mark");
+
         await subtask.CatchUpAsync();
+        await subtask.WriteAsync("INSERT t VALUES (2, 2)");
+        await subtask.AssertEqualAsync();
+    }
 
-        Assert.Contains(subtask.Status.Warnings, IsOfTrigger);
-        Assert.Contains(await ReconnectAsync(subtask), IsOfTrigger);
-        await subtask.Target.ExecuteAsync($"DROP TRIGGER {subtask.Name}.g");
-        Assert.DoesNotContain(await ReconnectAsync(subtask), IsOfTrigger);
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public async Task A_cascade_that_was_added_without_logging_stops_the_task_until_it_is_accepted()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync(
+            "SET sql_log_bin = 0; ALTER TABLE t ADD FOREIGN KEY (id) REFERENCES u (id) ON DELETE CASCADE");
+        await subtask.PauseAsync();
 
-        bool IsOfTrigger(string text) => text.Contains($"DROP TRIGGER `{subtask.Name}`.`g`", StringComparison.Ordinal);
+        await subtask.AcceptLaterAsync("cascades", "neither the key nor its changes");
+
+        await subtask.WriteAsync("INSERT t VALUES (1)");
+        await subtask.AssertEqualAsync();
     }
 
     [Fact]

@@ -196,7 +196,7 @@ public sealed class UnderWritesContract(SourceServers servers)
 
     [Fact]
     [Trait(Tier.Name, Tier.Slow)]
-    public async Task A_validator_warns_of_a_changed_row_that_differs()
+    public async Task A_validator_stops_at_a_changed_row_that_differs_and_only_warns_if_that_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
         subtask.Config = subtask.Config with { Settings = new SubtaskSettings { Validates = true } };
@@ -206,12 +206,17 @@ public sealed class UnderWritesContract(SourceServers servers)
         await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.t SET v = 2 WHERE id = 1");
         await subtask.WriteAsync("UPDATE t SET v = 1 WHERE id = 2");
 
+        await subtask.AcceptLaterAsync("unlogged-changes", "validator has found");
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync("UPDATE t SET v = 3 WHERE id = 1");
+        await subtask.CatchUpAsync();
+        await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.t SET v = 2 WHERE id = 1");
         await subtask.RunUntilAsync(_ => !subtask.Status.Warnings.IsEmpty);
 
         Assert.Contains(
             $"rows that differ in `{subtask.Name}`.`t`", Assert.Single(subtask.Status.Warnings),
             StringComparison.Ordinal);
-        await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.t SET v = 1 WHERE id = 1");
+        await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.t SET v = 3 WHERE id = 1");
         await subtask.RunUntilAsync(_ => subtask.Status.Warnings.IsEmpty);
     }
 

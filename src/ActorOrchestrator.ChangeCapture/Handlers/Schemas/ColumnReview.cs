@@ -80,8 +80,9 @@ internal sealed class ColumnReview
     /// <summary>See <see cref="MappingGaps"/>.</summary>
     public List<string> Gaps { get; } = [];
 
-    /// <summary>A sentence for each way in which the statements may have changed what a route has got.</summary>
-    public List<string> Doubts { get; } = [];
+    /// <summary>The tables in which a name that actors read belongs to another column now. It may choose the actor.
+    /// </summary>
+    public List<QualifiedName> Rerouted { get; } = [];
 
     /// <param name="routes">Those of one receiver.</param>
     /// <param name="before">Null if nothing is known, as after an upgrade. The route is then taken as complete.</param>
@@ -97,9 +98,11 @@ internal sealed class ColumnReview
                 foreach (MemberBinding binding in MappingPlan.Inspect(route.Row, table, out _)?.Bindings ?? [])
                 {
                     string name = Names.Normalize(binding.Name);
-                    if (binding.IsFilled && before?.Contains(name, StringComparer.Ordinal) is true)
+                    if (route is ActorRoute && binding.IsFilled
+                        && before?.Contains(name, StringComparer.Ordinal) is true
+                        && _reused[table.Id].Contains(name, StringComparer.Ordinal))
                     {
-                        AddDoubts(route, table, binding);
+                        Rerouted.Add(table.Id);
                     }
 
                     if (IsRead(table, binding, route, others, before))
@@ -128,15 +131,6 @@ internal sealed class ColumnReview
         }
 
         return [.. read];
-    }
-
-    private void AddDoubts(Route route, ChangeTable table, MemberBinding binding)
-    {
-        string column = $"{table}.{table.Columns[binding.Column].Name}";
-        if (route is ActorRoute && _reused[table.Id].Contains(Names.Normalize(binding.Name), StringComparer.Ordinal))
-        {
-            Doubts.Add($"{column} is another column now. If it chooses the actor, the former actors keep their rows.");
-        }
     }
 
     private bool IsRead(

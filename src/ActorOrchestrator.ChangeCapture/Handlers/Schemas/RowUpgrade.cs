@@ -173,7 +173,8 @@ internal sealed class RowUpgrade
     {
         if (ValueOfExistingRows(definition, ddl) is { } value && IndexOf(definition.Name) < 0)
         {
-            _columns.Add(new(LoggedDefinition.ColumnOf(definition), Source: null) { Added = definition, Value = value });
+            ChangeColumn column = LoggedDefinition.ColumnOf(definition);
+            _columns.Add(new(column, Source: null) { Added = definition, Value = value });
         }
     }
 

@@ -86,12 +86,6 @@ internal sealed class SchemaReview
                     + "column, name the column with [Column], or use a record without that member.");
             }
 
-            foreach (string doubt in _rules.SelectMany(rule => rule.Doubts).Distinct(StringComparer.Ordinal)
-                .Take(Limits.Notes))
-            {
-                yield return new Finding("AO-CAP-8127", doubt);
-            }
-
             if (!_spec.HasSnapshot && Lacking.Any())
             {
                 string columns = string.Join(
@@ -108,7 +102,8 @@ internal sealed class SchemaReview
         _rules.SelectMany(rule => rule.Lacking).Distinct();
 
     /// <summary>Records the review, together with the snapshots that it relies on.</summary>
-    /// <exception cref="FeedException">AO-CAP-8119: it needs a snapshot that the file does not allow.</exception>
+    /// <exception cref="FeedException">AO-CAP-8119: it needs a snapshot that the file does not allow, or rows may have
+    /// left their actors.</exception>
     public StatusRecord ApplyTo(StatusRecord status)
     {
         Cursor cursor = status.Checkpoint;
@@ -120,6 +115,15 @@ internal sealed class SchemaReview
                 _spec, gaps,
                 $"A column of {Gap.Names(gaps)} has taken the name of another, whose values the application would "
                 + $"keep. Run `ao feed snapshot {_spec.Name} TABLE`, and resume the feed.");
+        }
+
+        if (Gap.In(_spec, _rules.SelectMany(rule => rule.Rerouted), GapKinds.Truncates) is [_, ..] rerouted)
+        {
+            throw Gap.Stop(
+                _spec, rerouted,
+                $"A column of {Gap.Names(rerouted)} has taken the name of another. If it chooses the actor, the former "
+                + "actors would keep their rows, so remove them there.",
+                isFinal: false);
         }
 
         foreach (QualifiedName table in _spec.HasSnapshot ? Lacking.Select(one => one.Table).Distinct() : [])

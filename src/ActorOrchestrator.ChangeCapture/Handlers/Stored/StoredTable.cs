@@ -74,13 +74,14 @@ internal sealed record StoredTable(int V, string Schema, string Table, StoredCol
             .. (history?.Added ?? []).Where(column => stored.Resolve(column.Name) < 0
                 && !changed.Any(name => Names.AreAlike(PresentNameOf(name), column.Name))),
         ];
-        ChangeTable table = TableOf(
-            [.. Columns, .. added.Select(one => new StoredColumn(one.Name, one.Kind) { BecomesRequired = one.IsRequired })],
-            aliases);
+        IEnumerable<StoredColumn> later =
+            added.Select(one => new StoredColumn(one.Name, one.Kind) { BecomesRequired = one.IsRequired });
+        ChangeTable table = TableOf([.. Columns, .. later], aliases);
         RequireNoLaterMember(type, table);
         return (table, [.. added.Select(column => StoredCell.Read(column.Value, column.Kind))]);
 
-        string PresentNameOf(string name) => former.FirstOrDefault(one => Names.AreAlike(one.Name, name))?.Column ?? name;
+        string PresentNameOf(string name) =>
+            former.FirstOrDefault(one => Names.AreAlike(one.Name, name))?.Column ?? name;
     }
 
     private static string[]? OrNull(IEnumerable<string> names) => names.ToArray() is [_, ..] some ? some : null;

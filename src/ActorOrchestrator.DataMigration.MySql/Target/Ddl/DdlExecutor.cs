@@ -71,10 +71,14 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             catch (RunnerException refused)
                 when (step.Origin is { IsCorrection: true } && refused.Code is RefusedCode or DdlStep.MisfitCode)
             {
-                // There is no statement that an operator could skip, and the rows do not depend on it.
+                // There is no statement that an operator could skip.
                 Warning = $"The keys of {step.Target} differ from the source's, and the target has refused to correct "
                     + $"them: {ServerErrors.Quote(ServerErrors.TextOf(refused.InnerException ?? refused))}. Run ao "
                     + $"task verify {ShellWord.Of(context.Config.Task)}, and alter the table in the target.";
+                if (step.Origin.StopIfRefused is { } stopFor)
+                {
+                    throw stopFor(Warning);
+                }
             }
 
             await session.ExecuteAsync($"DO RELEASE_LOCK({name}),RELEASE_LOCK({keysLock})", stop).ConfigureAwait(false);

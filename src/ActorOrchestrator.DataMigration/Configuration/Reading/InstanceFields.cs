@@ -54,17 +54,18 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
     private Dictionary<string, ImmutableArray<string>>? Accepted(Findings findings)
     {
         KeptFields tables = _task.Object(AcceptedGaps.Field);
-        if (!tables.Names.Any())
+        var accepted = tables.Names.ToDictionary(name => name, tables.Texts, StringComparer.Ordinal);
+        if (accepted.Count is 0 && _task.Text(AcceptedGaps.Field) is not ("" or "{}"))
         {
-            if (_task.Text(AcceptedGaps.Field) is not ("" or "{}"))
-            {
-                _task.Refuse(AcceptedGaps.Field, findings, $"Write {{ shop.items: [{TaskGaps.EarlierRows}] }}.");
-            }
-
-            return null;
+            _task.Refuse(AcceptedGaps.Field, findings, $"Write {{ shop.items: [{TaskGaps.EarlierRows}] }}.");
         }
 
-        return tables.Names.ToDictionary(name => name, tables.Texts, StringComparer.Ordinal);
+        if (CheckItems.Ignored(task).Contains(CheckItems.TargetTrigger))
+        {
+            accepted["*.*"] = [.. accepted.GetValueOrDefault("*.*", []), TaskGaps.TargetTriggers];
+        }
+
+        return accepted.Count is 0 ? null : accepted;
     }
 
     private static DumpConsistency ConsistencyOf(KeptFields dumper, Findings findings)

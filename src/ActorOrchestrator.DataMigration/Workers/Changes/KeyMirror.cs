@@ -112,6 +112,14 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
     private static IEnumerable<string> Layout(TableSchema table) =>
         table.Columns.Select(column => $"{column.Name} {column.Type.Name} {column.Type.IsUnsigned}");
 
+    /// <returns>Null if no row depends on that part of a correction.</returns>
+    private static string? GapWithout(DdlStatement part) => part switch
+    {
+        AddIndex { Index.IsUnique: true } => TaskGaps.UniqueKeys,
+        AddForeignKey { Key.Cascades: true } => TaskGaps.Cascades,
+        _ => null,
+    };
+
     private static bool IsSame(ForeignKey key, ForeignKey other) => key.Name.Is(other.Name) && key.ActsLike(other)
         && key.ParentColumns.SequenceEqual(other.ParentColumns, StringComparer.Ordinal);
 
@@ -181,10 +189,13 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
             return [];
         }
 
+        var gaps = new TaskGaps(config);
+        string? gap = parts.Select(GapWithout).FirstOrDefault(kind => kind is not null && !gaps.Accepts(name, kind));
         var origin = new DdlOrigin([.. parts.Select(part => new WrittenDdl(part.ToSql(table.Target)))])
         {
             IsUnlogged = true,
             IsCorrection = true,
+            StopIfRefused = gap is null ? null : problem => gaps.Stop([name], gap, problem, differing: name),
             Shards = [.. ShardColumns.Of(config, name).Select(column => column.Name)],
             Mirror = new(table.Schema.WithForeignKeys(rules.Kept(name, table.Schema.ForeignKeys)), parts),
         };

@@ -8,6 +8,7 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
 {
     private static readonly TimeSpan WarningsInterval = TimeSpan.FromMinutes(1);
 
+    private readonly TriggerGuard? _triggers = target is IServerTarget server ? new(server, setting) : null;
     private Task _commit = Task.CompletedTask;
     private SyncState? _durable;
     private long _number;
@@ -122,6 +123,11 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     private async Task CommitAsync(DownstreamBatch batch, SyncState state, bool isWarningDue, CancellationToken stop)
     {
         _awaited = batch.Ddls.IsDefaultOrEmpty ? "the target to commit" : "the target to execute a DDL";
+        if (_triggers is not null && !batch.Rows.IsEmpty)
+        {
+            await _triggers.BeforeRowsAsync(state, stop).ConfigureAwait(false);
+        }
+
         await target.CommitAsync(batch, stop).ConfigureAwait(false);
         if (target is IServerTarget && !batch.Rows.IsEmpty)
         {

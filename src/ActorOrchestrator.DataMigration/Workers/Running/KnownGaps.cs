@@ -47,9 +47,25 @@ internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
     }
 
     /// <summary>The stop for changes that the source's binlog may lack; null if there is none.</summary>
-    /// <param name="state">Whose tables may have had them.</param>
-    /// <param name="unlogged">See <see cref="SourceProgress.Unlogged"/>.</param>
-    public RunnerException? OfLog(SyncState state, string? unlogged)
+    public RunnerException? OfSource(SyncState state, SourceProgress source) =>
+        OfLog(state, source.Unlogged) ?? OfCascades(state, source.UntrackedCascades)
+        ?? OfDifferences(state, source.DifferingTargets);
+
+    /// <summary>Why the subtask is not caught up, even at the end of its binlog; null if nothing is missing.</summary>
+    /// <remarks>An optimistic merge narrows a column with its last shard, which closes this gap.</remarks>
+    public string? Hindrance(SyncState state)
+    {
+        if (ConvertedOf(state).FirstOrDefault(one => one.Value.Narrowings is not null) is not (var name, { } shard))
+        {
+            return null;
+        }
+
+        return $"{name} has narrowed {Quoted.Write(shard.Narrowings!.Value[0].Column)}, so its values may differ in "
+            + $"{shard.Target} until the other shards have done so. If none will, run "
+            + $"{MergeRules.CopyCommand(config, shard.Target)}.";
+    }
+
+    private RunnerException? OfLog(SyncState state, string? unlogged)
     {
         if (unlogged is null || ReferenceEquals(_acceptedTables, state.Tables))
         {
@@ -65,18 +81,32 @@ internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
         return schemas is [] ? null : _gaps.Stop(schemas, TaskGaps.UnloggedChanges, unlogged);
     }
 
-    /// <summary>Why the subtask is not caught up, even at the end of its binlog; null if nothing is missing.</summary>
-    /// <remarks>An optimistic merge narrows a column with its last shard, which closes this gap.</remarks>
-    public string? Hindrance(SyncState state)
+    private RunnerException? OfCascades(SyncState state, ImmutableArray<TableName> untracked)
     {
-        if (ConvertedOf(state).FirstOrDefault(one => one.Value.Narrowings is not null) is not (var name, { } shard))
-        {
-            return null;
-        }
+        // The statement of a table that waits for other shards is yet to be executed.
+        TableName[] tables =
+            [.. untracked.Where(name => state.Tables.GetValueOrDefault(name) is { Park: null, IsDropped: false })];
+        return tables is [] || state.Wait is not null ? null : _gaps.Stop(
+            tables,
+            TaskGaps.Cascades,
+            $"A foreign key with CASCADE or SET NULL changes rows of {AddedTables.List(tables)}, but the binlog has "
+            + "neither the key nor its changes. To get them, run ao task copy <task> <table>.");
+    }
 
-        return $"{name} has narrowed {Quoted.Write(shard.Narrowings!.Value[0].Column)}, so its values may differ in "
-            + $"{shard.Target} until the other shards have done so. If none will, run "
-            + $"{MergeRules.CopyCommand(config, shard.Target)}.";
+    private RunnerException? OfDifferences(SyncState state, ImmutableArray<TableName> targets)
+    {
+        TableName[] tables = targets.IsEmpty ? [] :
+        [
+            .. from table in state.Tables
+               where !table.Value.IsDropped && targets.Contains(table.Value.Target)
+                   && !_gaps.Accepts(table.Key, TaskGaps.UnloggedChanges)
+               select table.Key,
+        ];
+        return tables is [] ? null : _gaps.Stop(
+            tables,
+            TaskGaps.UnloggedChanges,
+            $"The validator has found rows of {AddedTables.List(tables)} that differ in the target. To correct them, "
+            + "run ao task verify <task> --repair, and resume the task.");
     }
 
     private KeyValuePair<TableName, SyncTable>[] ConvertedOf(SyncState state)

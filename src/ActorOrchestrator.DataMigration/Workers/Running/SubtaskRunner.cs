@@ -335,7 +335,7 @@ internal sealed class SubtaskRunner(
     private async ValueTask<StepOutcome> MoveAsync(EventPump pump, CancellationToken stop)
     {
         int events = await pump.MoveAsync(stop).ConfigureAwait(false);
-        if (State.Unit is SyncUnit.Sync && Gaps.OfLog(State, _source!.GetProgress().Unlogged) is { } unlogged)
+        if (State.Unit is SyncUnit.Sync && Gaps.OfSource(State, _source!.GetProgress()) is { } unlogged)
         {
             // The position remembers the gap, which must outlast its cause.
             await pump.FlushAsync(stop).ConfigureAwait(false);

@@ -38,6 +38,7 @@ internal sealed record ServiceVersion(string Table, string[] Columns, string? Re
         services.AddChangeCapture("default", o => o
             .Configure(capture => capture.UseEtcd(etcd).DrainTimeout = TimeSpan.FromSeconds(1))
             .AddMySqlFeed("app", connectionString, feed => (Removed is null ? feed : feed.RemoveTable(Removed))
+                .Accept(Table, "truncates") // Columns swap their names, but not the one that chooses the entity.
                 .Handle<T, Handler<T>>(Table).RouteToEntities<T>(Table, "owners", row => $"{row.Owner}")));
     }
 

@@ -20,7 +20,8 @@ public sealed class WaitingChangeTests(ServerFixture fixture) : IClassFixture<Se
     [Theory]
     [InlineData("ALTER TABLE a ADD priority INT NOT NULL DEFAULT 7, RENAME COLUMN note TO comment", 7)]
     [InlineData("ALTER TABLE a ADD p INT DEFAULT 7, CHANGE note comment TEXT; ALTER TABLE a CHANGE p priority INT", 7)]
-    [InlineData("ALTER TABLE a ADD priority INT, CHANGE note comment TEXT; ALTER TABLE a MODIFY priority INT NOT NULL", 0)]
+    [InlineData("ALTER TABLE a ADD priority INT, CHANGE note comment TEXT; ALTER TABLE a MODIFY priority INT NOT NULL",
+        0)]
     public async Task It_gets_the_names_and_values_of_later_migrations(string migration, int priority)
     {
         await StoreAsync("a", "INSERT a VALUES (1, 'fragile')", changes: 1);
@@ -32,7 +33,7 @@ public sealed class WaitingChangeTests(ServerFixture fixture) : IClassFixture<Se
     }
 
     [Fact]
-    public async Task A_column_that_the_old_version_did_not_read_is_known_only_where_it_kept_the_value_of_its_migration()
+    public async Task An_unread_column_is_known_only_where_it_has_kept_the_value_of_its_migration()
     {
         await StoreAsync(
             "a",

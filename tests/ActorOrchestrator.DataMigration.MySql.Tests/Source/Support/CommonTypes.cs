@@ -25,7 +25,7 @@ internal static class CommonTypes
         ("TEXT", "''", "REPEAT('é', 300)"), ("LONGTEXT", "' '", """'{"$b64":"AA=="}'"""),
         ("BINARY(4)", "''", "x'612000'"), ("VARBINARY(9)", "'text '", "x'ff0000'"),
         ("BLOB", "''", "x'005c27fe'"), ("MEDIUMBLOB", "'ä'", "REPEAT(x'80', 300)"),
-        ("ENUM('2','1','it''s','why?')", "'1'", "'why?'"), ("ENUM('a','ü') CHARSET latin1", "'a'", "'ü'"),
+        ("ENUM('2','1','it''s','why!')", "'1'", "'why!'"), ("ENUM('a','ü') CHARSET latin1", "'a'", "'ü'"),
         ($"SET('{string.Join("','", Enumerable.Range(0, 64).Select(at => $"e{at}"))}')", "''", "'e0,e63'"),
         ("JSON", "'null'", """'{"a": [1, 2.5, 1.0, true, "é\\n"], "bb": 18446744073709551615}'"""),
         ("POINT", "POINT(0, 0)", "POINT(1.5, -2)"),

@@ -157,6 +157,16 @@ internal sealed class Subtask : IAsyncDisposable
         Accept(kind);
     }
 
+    /// <summary>The same for a gap that the task finds some time after it has caught up.</summary>
+    public async Task AcceptLaterAsync(string kind, string words)
+    {
+        StepOutcome? last = null;
+        await RunUntilAsync(outcome => (last = outcome) is StepOutcome.Failed);
+        Assert.Matches($"{words}.*\\[{kind}]", Assert.IsType<StepOutcome.Failed>(last).Message);
+        await KillAsync();
+        Accept(kind);
+    }
+
     /// <summary>It counts from the next runner on.</summary>
     public void Accept(string kind)
     {

@@ -1,0 +1,39 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Stops a subtask before it writes rows for which a trigger of the target would fire.</summary>
+/// <remarks>It looks only when there are rows, because a cutover creates the triggers while the task still runs.
+/// </remarks>
+internal sealed class TriggerGuard(IServerTarget target, RunnerSetting setting)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    private readonly TaskGaps _gaps = new(setting.Config);
+    private long? _checkedAt;
+
+    /// <exception cref="RunnerException">AO-WRK-4245.</exception>
+    public async ValueTask BeforeRowsAsync(SyncState state, CancellationToken stop)
+    {
+        if (_checkedAt is { } at && setting.Time.GetElapsedTime(at) < Interval)
+        {
+            return;
+        }
+
+        ILookup<TableName, TableName> sources = state.Tables
+            .Where(table => !table.Value.IsDropped && !_gaps.Accepts(table.Key, TaskGaps.TargetTriggers))
+            .ToLookup(table => table.Value.Target, table => table.Key);
+        ImmutableArray<(TableName Table, string Problem)> triggers =
+            await target.FindTriggersAsync(sources.Select(same => same.Key), stop).ConfigureAwait(false);
+        if (triggers is [var first, ..])
+        {
+            throw _gaps.Stop(
+                triggers.SelectMany(trigger => sources[trigger.Table]).Distinct(),
+                TaskGaps.TargetTriggers,
+                $"{first.Problem} If it may have fired, run ao task verify <task> --repair.");
+        }
+
+        _checkedAt = setting.Time.GetTimestamp();
+    }
+}
