@@ -19,7 +19,7 @@ internal static class Errors
             "AO-CAP-8102",
             "The binlog or etcd history that a feed needs is gone.",
             "The source has purged or compacted it while the feed was behind.",
-            "Run `ao feed resume NAME --snapshot`, or `--from-now`. Rows deleted in between stay at the consumer."),
+            "Empty the consumer's tables, and run `ao feed resume NAME --snapshot`. Or skip the gap with `--from-now`."),
         new(
             "AO-CAP-8103",
             "The binlog that a feed needs will be purged soon.",
@@ -34,7 +34,7 @@ internal static class Errors
             "AO-CAP-8105",
             "The changes of a table cannot be decoded.",
             "A session did not use binlog_row_image = FULL.",
-            "Set FULL, reconnect the writers, and run `ao feed resume NAME --snapshot`."),
+            "Set FULL, reconnect the writers, empty the consumer's tables, and run `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8106",
             "Another client is reading the binlog with the feed's server id.",
@@ -49,7 +49,7 @@ internal static class Errors
             "AO-CAP-8108",
             "The binlog does not say which rows have changed.",
             "A change was logged as a statement, the server has lost events, or sent rows were rolled back.",
-            "Set binlog_format = 'ROW' for all sessions, and run `ao feed resume NAME --snapshot`."),
+            "Set binlog_format = 'ROW', empty the consumer's tables, and run `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8109",
             "A feed is blocked by its source.",

@@ -100,6 +100,11 @@ internal sealed record Cursor
     /// <summary>Null unless the binlog is known to lack changes.</summary>
     public TableGaps? Gaps { get; init; }
 
+    /// <summary>Whether the position was given up for a snapshot of all tables, and nothing has been sent since.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool StartsOver { get; init; }
+
     /// <summary>Null for a feed that never had column rules.</summary>
     public Lineage? Lineage { get; init; }
 

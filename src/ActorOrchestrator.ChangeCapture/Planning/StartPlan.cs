@@ -58,7 +58,6 @@ internal static class StartPlan
             if (!request.Snapshot.IsEmpty)
             {
                 cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = request.Snapshot });
-                cursor = cursor with { Gaps = cursor.Gaps?.Without(new TableFilter(request.Snapshot)) };
             }
 
             status = status with { Notes = [] };
@@ -137,6 +136,7 @@ internal static class StartPlan
         Snapshots = request.Snapshot.IsEmpty ? [.. cursor.Snapshots.Select(job => job with { JoinedAt = null })] : [],
         Skips = [],
         Gaps = null,
+        StartsOver = cursor.StartsOver || !request.Snapshot.IsEmpty,
         Definitions = cursor.Definitions is { } known ? TableDefinitions.Empty with { History = known.History } : null,
         Lineage = cursor.Lineage is not { } lineage ? null : lineage with
         {

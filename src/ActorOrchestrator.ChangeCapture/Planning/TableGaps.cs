@@ -5,8 +5,9 @@ using ActorOrchestrator.ChangeCapture.Sources;
 namespace ActorOrchestrator.ChangeCapture.Planning;
 
 /// <summary>The tables whose changes the binlog has begun to lack. Removing the cause, such as a filter or a foreign
-/// key, does not bring those changes back. So this is stored, and stops the feed until an operator asks for a snapshot
-/// or a new position, or the file accepts it. Pure.</summary>
+/// key, does not bring those changes back. So this is stored, and stops the feed until an operator gives up the
+/// position, or the file accepts it. A snapshot of these tables is not enough: it has no deletes, and the backlog may
+/// insert rows whose deletes the binlog lacks. Pure.</summary>
 /// <param name="Since">The checkpoint at which it was found.</param>
 /// <param name="Tables">As rules.</param>
 internal sealed record TableGaps(string Since, ImmutableArray<string> Tables)
@@ -26,9 +27,6 @@ internal sealed record TableGaps(string Since, ImmutableArray<string> Tables)
             Kind = gaps[0].Kind,
         };
 
-    /// <returns>Null if the snapshot covers them all.</returns>
-    public TableGaps? Without(TableFilter snapshot) => Except(table => snapshot.Passes(NameOf(table)));
-
     /// <returns>Null if none of them still stops the feed.</returns>
     public TableGaps? Within(FeedSpec spec) => Except(table =>
         (table is not All && !spec.Filter.Passes(NameOf(table))) || !new Gap(NameOf(table), Kind).Stops(spec));
@@ -39,7 +37,8 @@ internal sealed record TableGaps(string Since, ImmutableArray<string> Tables)
         string cause = Kind is GapKinds.Cascades ? "that foreign keys cascade to" : "of";
         return Gap.Stop(
             spec, gaps,
-            $"Since {Since}, the feed cannot read all changes {cause} {Gap.Names(gaps)}. {SourceAdvice.CopyAgain}");
+            $"Since {Since}, the feed cannot read all changes {cause} {Gap.Names(gaps)}. When the cause is gone, "
+            + SourceAdvice.CopyAgain);
     }
 
     private static QualifiedName NameOf(string rule)

@@ -189,7 +189,7 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
             is [_, ..] wrong)
         {
             bool hasGap = isOwn && cursor.Position is not null && source.Find(SourceProblem.ReplicaDoesNotLog) is { };
-            string gap = hasGap ? " Its binlog lacks replicated changes. To stay on it, resume with --snapshot." : "";
+            string gap = hasGap ? $" Its binlog lacks replicated changes. To stay on it, {SourceAdvice.CopyAgain}" : "";
             Finding refusal =
                 ServerCheck.At(source, "AO-CAP-8101", string.Join(' ', wrong.Select(one => one.Text)) + gap);
             throw new FeedException(refusal.Code, refusal.Reason);

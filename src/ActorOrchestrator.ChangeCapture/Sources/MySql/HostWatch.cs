@@ -103,5 +103,5 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
     }
 
     private static FeedException Versioned(string text) =>
-        new("AO-CAP-8205", $"{text} Or drop the versioning, and resume the feed with --snapshot.");
+        new("AO-CAP-8205", $"{text} Or drop the versioning, {SourceAdvice.CopyAgain}");
 }

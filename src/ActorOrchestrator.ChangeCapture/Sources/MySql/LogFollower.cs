@@ -45,9 +45,6 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
         _wait = new SnapshotWait(context);
     }
 
-    /// <summary>The cursor with its proof.</summary>
-    public Piece Start => new([], Proved(_window.Cursor), null) { Hindrance = Hindrance };
-
     public TimeProvider Time => _context.Time;
 
     public TimeSpan StepWait => Limits.StatusInterval / 2;
@@ -83,6 +80,11 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             throw;
         }
     }
+
+    /// <summary>The first piece, whose cursor has its proof.</summary>
+    /// <param name="tables">Those of the feed that the server has.</param>
+    public Piece Start(IEnumerable<QualifiedName> tables) =>
+        _window.Start(tables, Time.GetUtcNow()) with { After = Proved(_window.Cursor), Hindrance = Hindrance };
 
     /// <returns>Null if the feed should choose its host again.</returns>
     public async ValueTask<Piece?> NextAsync(CancellationToken stop)
@@ -157,8 +159,8 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             string problem = ServerCheck.At(host.Source, Gap.Code, errant).Reason;
             throw Gap.Stop(
                 spec, schemas,
-                $"{problem} They may have changed the feed's tables. Bring back the former host, or empty the "
-                + "consumer's tables and resume the feed with --snapshot.",
+                $"{problem} They may have changed the feed's tables. Bring back the former host, or "
+                + SourceAdvice.CopyAgain,
                 isFinal: false);
         }
     }

@@ -62,6 +62,34 @@ internal sealed class LogWindow
     /// <summary>The first chunk, once the log has come as far as it is; otherwise null.</summary>
     public Chunk? Due => _origin is null && Chunks.First is { } chunk && chunk.IsReached(Read) ? chunk : null;
 
+    /// <summary>A feed that starts over has skipped deletes, so it truncates the tables whose consumers would miss
+    /// them. That comes before all else, because a chunk leaves out the rows that the log has sent meanwhile.</summary>
+    /// <param name="tables">Those of the feed that the server has.</param>
+    public Piece Start(IEnumerable<QualifiedName> tables, DateTimeOffset now)
+    {
+        // The consumers of a connector get a truncate only for a TRUNCATE.
+        bool truncates = Cursor.StartsOver && _spec is { SendsTruncates: true, Debezium: null };
+        Cursor = Cursor with { StartsOver = false };
+        if (!truncates)
+        {
+            return new Piece([], Cursor, null);
+        }
+
+        ChangeOrigin origin = OriginAt(Cursor.Ts, now, Read.Position);
+        Change[] changes =
+        [
+            .. Gap.In(_spec, tables, GapKinds.Truncates).Select((gap, at) =>
+                new Change(ChangeKind.Truncate, new(gap.Table.Schema, gap.Table.Table, [], []), null, null, origin)
+                {
+                    Number = at,
+                }),
+        ];
+
+        // The rows of the snapshot have the ts of the cursor, and must count as newer.
+        Cursor = Cursor with { Ts = Cursor.Ts + 1 };
+        return new Piece(changes, Cursor, now) { Ended = origin };
+    }
+
     /// <returns>Null unless one is <see cref="Due"/>.</returns>
     public Piece? TakeChunk(DateTimeOffset now)
     {

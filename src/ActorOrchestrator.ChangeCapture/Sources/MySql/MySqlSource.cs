@@ -207,7 +207,7 @@ internal sealed class MySqlSource : IChangeSource
                 await using (follower.ConfigureAwait(false))
                 {
                     // A checkpoint without a proof gets one, whether or not anything is written.
-                    for (Piece? piece = follower.Start; piece is not null;)
+                    for (Piece? piece = follower.Start(host.Source.State.Tables.Keys); piece is not null;)
                     {
                         cursor = piece.After ?? cursor;
                         yield return piece;
