@@ -25,6 +25,12 @@ internal static class WithholdingCheck
         return null;
     }
 
+    /// <summary>Finds a where or operations that a later rule replaces as a whole, whichever tables exist.</summary>
+    /// <returns>What is wrong; null for nothing.</returns>
+    public static string? FindOverridden(IReadOnlyList<RowRule> rules) => FindOverridden(
+        rules,
+        (later, rule) => rule.IsOneTable ? later.Matches(new(rule.Schema.Text, rule.Table.Text)) : Covers(later, rule));
+
     /// <param name="all">The tables of the source, also those that the feed leaves out.</param>
     public static IEnumerable<Finding> OfTables(FeedSpec spec, ImmutableArray<QualifiedName> all)
     {
@@ -49,6 +55,15 @@ internal static class WithholdingCheck
             {
                 yield return Missing($"The rule for {rule.Table}", rule.Table);
             }
+        }
+
+        // Regular expressions can only be compared by what they match. A later rule that matches no more tables than
+        // an earlier one may be the exception to a rule for tables that are created later.
+        bool IsWider(TableRule later, TableRule rule) =>
+            all.Any(rule.Matches) && all.Where(later.Matches).ToHashSet().IsProperSupersetOf(all.Where(rule.Matches));
+        if (FindOverridden(spec.Rules, IsWider) is { } overridden)
+        {
+            yield return Error(overridden);
         }
     }
 
@@ -80,6 +95,31 @@ internal static class WithholdingCheck
         return rule.Table.Glob is null
             ? !all.Any(rule.Matches)
             : rule.Schema.Glob is null && !all.Any(table => rule.Schema.Matches(table.Schema));
+    }
+
+    /// <param name="covers">Whether the first pattern has all tables of the second.</param>
+    private static string? FindOverridden(IReadOnlyList<RowRule> rules, Func<TableRule, TableRule, bool> covers)
+    {
+        IEnumerable<string> overridden =
+            from rule in rules.Index()
+            from later in rules.Skip(rule.Index + 1)
+            let field = FindRelaxedField(rule.Item, later)
+            where field is not null && covers(later.Table, rule.Item.Table)
+            select $"The {field} of the rule for {rule.Item.Table} has no effect, because the last rule that sets it "
+                + $"decides, and the rule for {later.Table} follows. Put the general rule first, and write all that "
+                + "applies to a table into its last rule.";
+        return overridden.FirstOrDefault();
+    }
+
+    /// <returns>The field by which the later rule may send what the first withholds; null for none.</returns>
+    private static string? FindRelaxedField(RowRule rule, RowRule later)
+    {
+        if (rule.Where is not null && later.Where?.Equals(rule.Where, StringComparison.Ordinal) is false)
+        {
+            return "where";
+        }
+
+        return !rule.Operations.IsEmpty && later.Operations.Except(rule.Operations).Any() ? "operations" : null;
     }
 
     private static bool Covers(TableRule later, TableRule exclusion)

@@ -62,6 +62,11 @@ internal static class FeedReader
             .. fields.Children("rules").Select(rule => RuleReader.Read(rule, TableOf(rule), format, sink))
                 .OfType<RowRule>(),
         ];
+        if (WithholdingCheck.FindOverridden(rules) is { } overridden)
+        {
+            fields.Wrong("rules", overridden);
+        }
+
         StartPosition? start = Start(fields, source);
         ImmutableArray<string> accepted = debezium is null ? [] : fields.Words("accept-key-changes");
         AcceptedGaps gaps = Accept(fields);

@@ -12,6 +12,11 @@ public sealed class WithholdingFileTests
     [InlineData("tables: [a.*]\ncolumns:\n- table: a.t\n  mask: [x]\n  keep:\n  # - id", "keep: It is empty")]
     [InlineData("tables: [a.*]\ncolumns: [{ table: a.t, mask: [x], drop: [] }]", "drop: It is empty")]
     [InlineData("tables: [a.*]\nrules: [{ table: a.t, key: [id], where: '' }]", "where: It is empty")]
+    [InlineData("tables: [a.*]\nrules: [{ table: a.t, where: x }, { table: a.*, where: y }]", "rule for a.t has")]
+    [InlineData("tables: [a.*]\nrules: [{ table: a.t, where: x }, { table: /a.*/, where: y }]", "has no effect")]
+    [InlineData(
+        "tables: [a.*]\nrules: [{ table: a.t*, operations: [insert] }, { table: a.*, operations: [insert, update] }]",
+        "operations of the rule for a.t*")]
     [InlineData("debezium: { topic.prefix: p, table.include.list: '' }", "table.include.list: It is empty")]
     [InlineData("debezium: { topic.prefix: p, column.exclude.list: ' ' }", "column.exclude.list: It is empty")]
     public void A_rule_that_is_empty_or_overridden_is_refused(string rules, string error) => Assert.Contains(
@@ -21,6 +26,8 @@ public sealed class WithholdingFileTests
     [Theory]
     [InlineData("tables: [shop.*, '!shop.log*', shop.logos]")]
     [InlineData("tables: [shop.*, '!shop.a*', 'shop.a?']")]
+    [InlineData("tables: [a.*]\nrules: [{ table: a.*, where: y }, { table: a.t, where: x }]")]
+    [InlineData("tables: [a.*]\nrules: [{ table: a.t, where: x }, { table: a.*, operations: [insert] }]")]
     public void A_later_rule_may_take_back_a_part_of_an_exclusion(string rules) =>
         Assert.Equal("f", FeedDefinition.Parse(Ends + rules).Name);
 }
