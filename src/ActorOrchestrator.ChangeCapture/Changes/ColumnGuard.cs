@@ -332,10 +332,15 @@ internal sealed class ColumnGuard
         string cause = why.Kind is MarkKind.Former
             ? $"the rule for {why.Rule} was removed, but the binlog still has older rows"
             : $"after a rename or a copy, the column rule for {why.Rule} may no longer match";
+
+        // The check refuses a rule that matches nothing.
+        string cleanup = why.Kind is MarkKind.Former
+            ? "That rule is needed only until the feed has caught up; remove it afterwards."
+            : $"If the rule for {why.Rule} names a table or column that no longer exists, remove that name.";
         return new FeedException(
             Code,
             $"{table} would send {list} unmasked: {cause}. Add to columns: "
             + $"{{ table: {Yaml($"{TableRule.Of(table.Id)}")}, mask: [{list}] }}, or the same with hash or drop, or "
-            + $"with clear if it may be sent. {Then}");
+            + $"with clear if it may be sent. {cleanup} {Then}");
     }
 }

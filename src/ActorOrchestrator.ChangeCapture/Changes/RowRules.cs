@@ -28,7 +28,8 @@ internal sealed class RowRules
             throw new FeedException(
                 "AO-CAP-8205",
                 $"{table} was renamed to {renamed}, so its rule no longer matches. Add the same rule for the new name, "
-                + "exclude that name in tables, or remove the old rule.");
+                + "or exclude that name in tables. Remove the old rule if no table has the old name now, or if the "
+                + "rule should end.");
         }
     }
 
