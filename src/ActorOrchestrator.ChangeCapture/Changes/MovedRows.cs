@@ -9,11 +9,13 @@ namespace ActorOrchestrator.ChangeCapture.Changes;
 internal sealed class MovedRows
 {
     private readonly FeedSpec _spec;
+    private readonly Func<QualifiedName, bool> _wasEmpty;
     private readonly List<(Gap Gap, string By)> _gaps = [];
 
-    public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps)
+    /// <param name="wasEmpty">Whether a name is known to have had no rows before the statement.</param>
+    public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps, Func<QualifiedName, bool> wasEmpty)
     {
-        _spec = spec;
+        (_spec, _wasEmpty) = (spec, wasEmpty);
         foreach (TableStep step in steps)
         {
             switch (step)
@@ -48,6 +50,9 @@ internal sealed class MovedRows
     public List<QualifiedName> Truncates { get; } = [];
 
     public HashSet<QualifiedName> Snapshots { get; } = [];
+
+    /// <summary>The tables that may have got rows.</summary>
+    public List<QualifiedName> Filled { get; } = [];
 
     /// <exception cref="FeedException">AO-CAP-8119: a step is neither repaired nor accepted.</exception>
     public void RequireNoGap()
@@ -99,15 +104,20 @@ internal sealed class MovedRows
                 Leave(from, "RENAME", isAll: true);
             }
 
-            if (IsSwapped(to))
+            if (IsSwapped(to) && !_wasEmpty(to))
             {
                 const string By = "a swap with a copy, as in an online schema change";
                 Leave(to, By, isAll: false);
                 Rewrite(to, By);
             }
-            else
+            else if (!_wasEmpty(from))
             {
                 Come(to, "RENAME");
+            }
+            else if (_spec.HasSnapshot && _spec.Filter.Passes(to))
+            {
+                // A table that was loaded with sql_log_bin = 0 only looks empty. The snapshot of a view sends nothing.
+                Snapshots.Add(to);
             }
         }
     }
@@ -116,6 +126,12 @@ internal sealed class MovedRows
     {
         // The deletes of an outbox are not events either.
         if (!_spec.Filter.Passes(table) || _spec.IsOutbox)
+        {
+            return;
+        }
+
+        // A TRUNCATE has its message in any case, as with Debezium.
+        if (_wasEmpty(table) && !(by is "TRUNCATE" && _spec.SendsTruncates))
         {
             return;
         }
@@ -150,7 +166,7 @@ internal sealed class MovedRows
     private void Rewrite(QualifiedName table, string by)
     {
         var gap = new Gap(table, GapKinds.UnloggedChanges);
-        if (!_spec.Filter.Passes(table) || _spec.IsOutboxTable(table) || !gap.Stops(_spec))
+        if (!_spec.Filter.Passes(table) || _spec.IsOutboxTable(table) || _wasEmpty(table) || !gap.Stops(_spec))
         {
             return;
         }
@@ -173,6 +189,7 @@ internal sealed class MovedRows
             return;
         }
 
+        Filled.Add(table);
         var gap = new Gap(table, GapKinds.UnloggedChanges);
         if (_spec.HasSnapshot)
         {

@@ -105,10 +105,13 @@ internal sealed record Cursor
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool StartsOver { get; init; }
 
+    /// <summary>Tables that the binlog has created, and that have had no rows, as rules; null for none.</summary>
+    public ImmutableArray<string>? EmptyTables { get; init; }
+
     /// <summary>Null for a feed that never had column rules.</summary>
     public Lineage? Lineage { get; init; }
 
-    /// <summary>Null for a feed that has never needed them. They are stored beside the status.</summary>
+    /// <summary>Null for a feed of etcd, and until they are read. They are stored beside the status.</summary>
     [JsonIgnore]
     public TableDefinitions? Definitions { get; init; }
 

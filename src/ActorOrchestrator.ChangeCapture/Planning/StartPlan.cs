@@ -29,7 +29,14 @@ internal static class StartPlan
 
         status = WithStart(WithRules(WithRemovals(status, feed, spec), spec), spec);
         Cursor cursor = status.Checkpoint with { Gaps = status.Checkpoint.Gaps?.Within(spec) };
-        if (spec.HasSnapshot && !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal))
+        bool hasOtherTables = !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal);
+        if (hasOtherTables)
+        {
+            // A table that leaves the feed gets its rows unseen.
+            cursor = cursor with { EmptyTables = null };
+        }
+
+        if (spec.HasSnapshot && hasOtherTables)
         {
             cursor = SnapshotPlan.Queue(cursor, new SnapshotJob
             {
@@ -136,6 +143,7 @@ internal static class StartPlan
         Snapshots = request.Snapshot.IsEmpty ? [.. cursor.Snapshots.Select(job => job with { JoinedAt = null })] : [],
         Skips = [],
         Gaps = null,
+        EmptyTables = null,
         StartsOver = cursor.StartsOver || !request.Snapshot.IsEmpty,
         Definitions = cursor.Definitions is { } known ? TableDefinitions.Empty with { History = known.History } : null,
         Lineage = cursor.Lineage is not { } lineage ? null : lineage with

@@ -75,9 +75,56 @@ public sealed class GapContract(PlainServer fixture, ITestOutputHelper output) :
         await Server.ExecuteAsync("USE older; DELETE FROM p; ALTER TABLE c DROP FOREIGN KEY k");
         await rig.Feeds.ResumeAsync(Rig.Feed);
 
-        Assert.Contains("empty these tables", await StopAsync(rig), StringComparison.Ordinal);
+        Assert.Contains("empty all of the feed's tables", await StopAsync(rig), StringComparison.Ordinal);
         await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
         await rig.LiveAsync();
+    }
+
+    [Fact]
+    public async Task A_restart_with_a_snapshot_begins_with_a_truncate_of_each_table_whose_deletes_are_missed()
+    {
+        string feed = await CreateAsync("again", "INSERT p VALUES (2); CREATE TABLE archive LIKE p");
+        await using Rig rig =
+            await Rig.StartAsync($"{feed}truncate: true\nrules: [{{ table: again.archive, operations: [insert] }}]");
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("DELETE FROM again.p WHERE id = 2");
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        await Server.ExecuteAsync("INSERT again.p VALUES (3)");
+
+        await rig.UntilAsync(_ => rig.Consumer.Story[^1] is "Insert p 3");
+        Assert.Equal(
+            ["Truncate c ", "Truncate p ", "Snapshot c 1,1", "Snapshot p 1", "Insert p 3"], rig.Consumer.Story[3..]);
+        Change[] sent = rig.Consumer.Changes;
+        Assert.True(sent[2].Ts < sent[3].Ts && sent[4].Ts < sent[5].Ts);
+    }
+
+    [Theory]
+    [InlineData("--binlog-row-metadata=MINIMAL")]
+    [InlineData(FeedServer.Full)]
+    public async Task Views_scratch_tables_and_wider_keys_pass_and_a_converted_key_stops_the_feed(string flag)
+    {
+        await using LocalServer server = await TestServers.StartAsync(flag);
+        await server.ExecuteAsync("""
+            CREATE DATABASE d; USE d; CREATE TABLE t (id VARCHAR(9) PRIMARY KEY); CREATE VIEW v AS SELECT 1;
+            CREATE TABLE s (id INT PRIMARY KEY AUTO_INCREMENT)
+            """);
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(server)}tables: [d.*]");
+        await rig.LiveAsync();
+
+        await server.ExecuteAsync("""
+            USE d; CREATE VIEW n AS SELECT 2; RENAME TABLE v TO o, n TO v; CREATE TABLE tmp (id INT); DROP TABLE tmp;
+            ALTER TABLE t MODIFY id VARCHAR(20); ALTER TABLE s MODIFY id BIGINT NOT NULL AUTO_INCREMENT;
+            INSERT t VALUES ('007'); ALTER TABLE t MODIFY id INT; INSERT s VALUES (1)
+            """);
+
+        FeedView feed = await rig.UntilAsync(view => view.State is FeedState.Failed || rig.Consumer.Story.Length > 1);
+        Assert.EndsWith("accept: { d.t: [truncates] }", feed.Reason, StringComparison.Ordinal);
+        Assert.Equal(["Insert t 007"], rig.Consumer.Story);
     }
 
     [Fact]

@@ -55,6 +55,7 @@ public sealed class LogWindowTests
     [InlineData("ALTER IGNORE TABLE t ADD CHECK (v > 1)")]
     [InlineData("ALTER TABLE t REORGANIZE PARTITION a, b INTO (PARTITION a VALUES IN (3))")]
     [InlineData("ALTER TABLE t DROP PARTITION p")]
+    [InlineData("ALTER TABLE t MODIFY perhaps_the_key CHAR(1)")]
     public void A_table_that_may_have_lost_some_rows_is_truncated_and_sent_again_unless_that_is_accepted(string sql)
     {
         WrittenLog repaired = new WrittenLog("truncate: true").Run(sql);
@@ -73,12 +74,15 @@ public sealed class LogWindowTests
     [InlineData("ALTER TABLE t DROP v, ADD v CHAR(9) AS (CONCAT('new', id))", true)]
     public void Values_that_a_statement_may_change_are_sent_again_or_stop_the_feed(string sql, bool isStrict)
     {
-        WrittenLog log = new WrittenLog { IsStrict = isStrict }.Run(sql);
+        TableDefinitions known = TableDefinitions.Empty.With(
+            new("shop", "t"), TableDefinitions.Parse("CREATE TABLE t (id INT PRIMARY KEY, v CHAR(1))"));
+
+        WrittenLog log = new WrittenLog { IsStrict = isStrict, Definitions = known }.Run(sql);
 
         Assert.Equal((0, "shop.t"), (log.Sent.Count, log.Snapshots));
         Assert.EndsWith(
             "accept: { shop.t: [unlogged-changes] }",
-            StopOf(new WrittenLog("snapshot: none") { IsStrict = isStrict }, sql),
+            StopOf(new WrittenLog("snapshot: none") { IsStrict = isStrict, Definitions = known }, sql),
             StringComparison.Ordinal);
     }
 
@@ -123,11 +127,21 @@ public sealed class LogWindowTests
     }
 
     [Fact]
+    public void A_snapshot_of_one_table_does_not_end_its_gap_because_it_has_no_deletes()
+    {
+        var log = new WrittenLog();
+        log.Status = log.Status with { Checkpoint = log.Status.Checkpoint with { Gaps = new("0-1-0", ["shop.t"]) } };
+        log.Feed = log.Feed with { Requests = [new() { Number = 1, Snapshot = ["shop.t"] }] };
+
+        Assert.NotNull(log.Open().Cursor.Gaps);
+    }
+
+    [Fact]
     public void A_consumer_that_gets_no_deletes_does_not_miss_those_of_a_truncate() =>
         Assert.Equal("", StopOf(new WrittenLog("rules: [{ table: shop.t, operations: [insert] }]"), "TRUNCATE t"));
 
     [Theory]
-    [InlineData("ALTER TABLE t MODIFY v CHAR(1), ENGINE = InnoDB; ALTER IGNORE TABLE etl.t MODIFY v CHAR(1)")]
+    [InlineData("ALTER TABLE t ADD v CHAR(1), ENGINE = InnoDB; ALTER IGNORE TABLE etl.t MODIFY v CHAR(1)")]
     [InlineData("RENAME TABLE t TO x, x TO t; TRUNCATE etl.t; DROP DATABASE etl; DROP TEMPORARY TABLE t")]
     [InlineData("ALTER TABLE t CONVERT TO CHARACTER SET utf8mb4, DROP KEY k, COMMENT 'x, DROP PARTITION p'")]
     [InlineData("ALTER TABLE t REORGANIZE PARTITION p INTO (PARTITION q VALUES LESS THAN (1)); OPTIMIZE TABLE t")]

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Definitions;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
@@ -28,6 +29,9 @@ internal sealed class WrittenLog(string file = "")
 
     public StatusRecord Status { get; set; } =
         new() { Checkpoint = new() { Position = "mariadb=0-1-0" }, Tables = ["shop.*"] };
+
+    /// <summary>They are stored beside the status.</summary>
+    public TableDefinitions? Definitions { get; set; }
 
     public bool LowersNames { get; init; }
 
@@ -75,7 +79,7 @@ internal sealed class WrittenLog(string file = "")
         Status = StartPlan.Apply(StoredJson.Read<StatusRecord>(StoredJson.Write(Status).Span).Value!, Feed, Spec);
         var dialect = new LogDialect(ServerFlavor.MariaDb, 1) { LowersNames = LowersNames };
         var start = BinlogCheckpoint.Parse(Status.Checkpoint.Position!);
-        return new(Spec, Status.Checkpoint, start, dialect, new(Spec.Filter, _ => true));
+        return new(Spec, Status.Checkpoint with { Definitions = Definitions }, start, dialect, new(Spec.Filter, _ => true));
     }
 
     /// <summary>Each statement is a transaction.</summary>
@@ -113,6 +117,7 @@ internal sealed class WrittenLog(string file = "")
             Sent.AddRange(piece.Changes.Select(new ColumnRules(Spec).Apply).Select(one =>
                 $"{one.Kind} {one.Table.Name} {(one.Row is null ? "" : Consumer.Text(one.Row))}".Trim()));
             Status = piece.Notes.Aggregate(Status, NoteList.Add) with { Checkpoint = piece.After! };
+            Definitions = piece.After!.Definitions;
         }
     }
 }

@@ -1,15 +1,14 @@
-using System.Globalization;
-
 namespace ActorOrchestrator.ChangeCapture.Tests.Support;
 
-/// <summary>One random history with cascades, truncates and generated columns. Whenever the feed is healthy and has
-/// caught up, the consumer must have the rows of the tables, except for what the file accepts.</summary>
+/// <summary>One random history with cascades, truncates, changed keys and converted columns. Whenever the feed is
+/// healthy and has caught up, the consumer must have the rows of the tables, except for what the file accepts.
+/// </summary>
 internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
 {
     private const string Partitions =
         "PARTITION BY LIST (id MOD 2) (PARTITION a VALUES IN (0), PARTITION b VALUES IN (1))";
 
-    private static readonly string[] Tables = ["parent", "child", "prices"];
+    private static readonly string[] Tables = ["parent", "child", "prices", "codes"];
 
     private readonly Random _random = new(seed);
     private readonly string _database = $"gaps{seed}";
@@ -44,7 +43,9 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
         await SqlAsync($"""
             CREATE TABLE mark (id INT PRIMARY KEY); CREATE TABLE parent (id INT PRIMARY KEY, v INT);
             CREATE TABLE child (id INT PRIMARY KEY, v INT);
-            CREATE TABLE prices (id INT PRIMARY KEY, v DECIMAL(9, 3), g INT AS (id + 1) STORED) {Partitions}
+            CREATE TABLE prices (id INT PRIMARY KEY, v DECIMAL(9, 3), g INT AS (id + 1) STORED) {Partitions};
+            CREATE TABLE codes (
+              id VARCHAR(9) PRIMARY KEY, n INT NOT NULL, a VARCHAR(9), b VARCHAR(9), e ENUM('x', 'y'), s SET('x', 'y'))
             """);
         await WriteAsync();
         _settings = seed % 2 is 0 ? "truncate: true" : "truncate: false";
@@ -69,7 +70,7 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
         }
     }
 
-    private string NextStatement() => _random.Next(8) switch
+    private string NextStatement() => _random.Next(14) switch
     {
         0 => "TRUNCATE child",
         1 => "TRUNCATE prices",
@@ -79,8 +80,17 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
         5 => "CREATE TABLE _prices_gho LIKE prices; INSERT _prices_gho (id, v) SELECT id, v + 1 FROM prices LIMIT 2; "
             + "RENAME TABLE prices TO _prices_del, _prices_gho TO prices; DROP TABLE _prices_del",
         6 => ToggleKey(),
+        7 => "ALTER TABLE codes MODIFY id INT; ALTER TABLE codes MODIFY id VARCHAR(9)",
+        8 => $"ALTER TABLE codes DROP PRIMARY KEY, ADD PRIMARY KEY ({Either("n", "id, n")})",
+        9 => $"ALTER TABLE codes MODIFY {Either("e ENUM('X', 'Y')", "s SET('y', 'x')")}",
+        10 => "ALTER TABLE codes MODIFY a CHAR(9); ALTER TABLE codes MODIFY a VARCHAR(9)",
+        11 => "ALTER TABLE codes CHANGE a b VARCHAR(9) AFTER e, CHANGE b a VARCHAR(9) AFTER n; "
+            + "ALTER TABLE codes MODIFY b VARCHAR(9) AFTER a",
+        12 => "CREATE TABLE scratch (id INT); RENAME TABLE scratch TO spare; DROP TABLE spare",
         _ => "DELETE FROM parent ORDER BY id LIMIT 2",
     };
+
+    private string Either(string one, string other) => _random.Next(2) is 0 ? one : other;
 
     private string ToggleKey()
     {
@@ -99,7 +109,8 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
             await SqlAsync(
                 $"INSERT parent VALUES ({parent}, 0) ON DUPLICATE KEY UPDATE v = {++_counter}; "
                 + $"REPLACE child VALUES ({_random.Next(8)}, {parent}); "
-                + $"REPLACE prices (id, v) VALUES ({_random.Next(8)}, {_counter}.25)");
+                + $"REPLACE prices (id, v) VALUES ({_random.Next(8)}, {_counter}.25); "
+                + $"INSERT codes VALUES ('0{_counter}', {_counter}, 'a ', 'b', 'x', 'x,y')");
         }
     }
 
@@ -142,8 +153,9 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
             await SqlAsync(ToggleKey());
         }
 
-        _story.Add("-- empties the consumer");
-        _emptiedAt = rig.Consumer.Changes.Length;
+        // A feed that sends truncates empties the consumer by itself.
+        _story.Add("-- resumes with a snapshot");
+        _emptiedAt = _settings is "truncate: true" ? 0 : rig.Consumer.Changes.Length;
         await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
     }
 
@@ -159,16 +171,19 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
             }
             else if (change.After is { } row)
             {
-                held[$"{row[0]}"] = Normalize(Consumer.Text(row));
+                held[KeyOf(row, row.Table.Key)] = Normalize(Consumer.Text(row));
             }
             else
             {
-                held.Remove($"{change.Before![0]}");
+                held.Remove(KeyOf(change.Before!, change.Table.Key));
             }
         }
 
-        var rows = (await server.QueryAsync($"SELECT * FROM {_database}.{table}"))
-            .ToDictionary(row => row[0]!, row => Normalize(string.Join(',', row)), StringComparer.Ordinal);
+        string? key = await server.ScalarAsync(
+            "SELECT GROUP_CONCAT(COLUMN_NAME ORDER BY SEQ_IN_INDEX) FROM information_schema.STATISTICS "
+            + $"WHERE TABLE_SCHEMA = '{_database}' AND TABLE_NAME = '{table}' AND INDEX_NAME = 'PRIMARY'");
+        var rows = (await server.QueryAsync($"SELECT CONCAT_WS(',', {key}), t.* FROM {_database}.{table} t"))
+            .ToDictionary(row => row[0]!, row => Normalize(string.Join(',', row[1..])), StringComparer.Ordinal);
         bool mayKeepRows = Accepts(table, "truncates") || Accepts(table, "cascades");
         bool mayKeepValues = Accepts(table, "unlogged-changes");
         Assert.Equal(Compared(rows), Compared(held.Where(row => !mayKeepRows || rows.ContainsKey(row.Key))));
@@ -177,9 +192,11 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
             + string.Join(' ', all.Select(row => mayKeepValues ? row.Key : row.Value).Order(StringComparer.Ordinal));
     }
 
+    private static string KeyOf(ChangeRow row, IEnumerable<int> key) => string.Join(',', key.Select(at => row[at]));
+
     /// <summary>A wider scale adds zeros, and keeps the value.</summary>
     private static string Normalize(string row) => string.Join(
-        ',', row.Split(',').Select(value => double.Parse(value, CultureInfo.InvariantCulture)));
+        ',', row.Split(',').Select(value => value.Contains('.') ? value.TrimEnd('0').TrimEnd('.') : value));
 
     private bool Accepts(string table, string kind) =>
         _accept.Split(']').Any(entry => entry.Contains($"{_database}.{table}: [", StringComparison.Ordinal)

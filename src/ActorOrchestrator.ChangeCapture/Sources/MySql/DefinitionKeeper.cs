@@ -33,10 +33,8 @@ internal sealed class DefinitionKeeper(SourceContext context, SourceMonitor sour
     /// <summary>Reads the definitions that the feed lacks at its start.</summary>
     public async Task OpenAsync(SqlSession server, BinlogCheckpoint place, CancellationToken stop)
     {
-        bool lacks = tables.Definitions is { } known
-            ? await new DefinitionReader(server, context.Spec.Filter).LacksAnyAsync(known, stop).ConfigureAwait(false)
-            : DefinitionReader.IsNeeded(context.Spec, server.Server);
-        if (lacks)
+        if (tables.Definitions is not { } known
+            || await new DefinitionReader(server, context.Spec.Filter).LacksAnyAsync(known, stop).ConfigureAwait(false))
         {
             await CompleteAsync(server, place, null, stop).ConfigureAwait(false);
         }

@@ -19,6 +19,7 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
 {
     private readonly LogDialect _dialect = LogDialect.Of(server.Server);
 
+    /// <summary>Whether rows cannot be sent without the definition of their table.</summary>
     public static bool IsNeeded(FeedSpec spec, ServerProfile server) =>
         spec.NeedsDefinitions || server["binlog_row_metadata"] is not "FULL";
 

@@ -23,7 +23,7 @@ internal sealed class LogTables
         _maps = new(map => spec.Filter.Passes(NameOf(map)) ? new Entry() : null);
     }
 
-    /// <summary>Null until one is needed.</summary>
+    /// <summary>Null until they are read.</summary>
     public TableDefinitions? Definitions { get; set; }
 
     /// <summary>The last statement that was followed.</summary>
@@ -76,6 +76,16 @@ internal sealed class LogTables
         }
     }
 
+    /// <summary>For a table whose rows are sent. It lacks an entry if it was created with sql_log_bin = 0, or the
+    /// account cannot see it, and its DROP would then pass for that of a table which does not exist.</summary>
+    public void NoteExisting(QualifiedName table)
+    {
+        if (Definitions?.Has(table) is false)
+        {
+            Definitions = Definitions.WithUnknown(table);
+        }
+    }
+
     /// <returns>Null unless the feed has the table, and all that it needs to read these rows.</returns>
     public LogTable? Known(TableMap map) => IsUnknown(map) ? null : Of(map, static _ => { });
 
@@ -101,6 +111,7 @@ internal sealed class LogTables
             entry.Table = new LogTable(map, definition ?? Substitute(map, note), _rules, _spec.NeedsDefinitions);
         }
 
+        NoteExisting(NameOf(map));
         (entry.Definition, entry.At) = (definition, Definitions);
         return entry.Table;
     }

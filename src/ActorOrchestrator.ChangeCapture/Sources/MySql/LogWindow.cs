@@ -19,6 +19,7 @@ internal sealed class LogWindow
     private readonly LogDialect _dialect;
     private readonly ColumnGuard _guard;
     private readonly SkippedRows _skipped;
+    private readonly EmptyTables _empty;
     private readonly List<QualifiedName> _snapshots = [];
     private List<Change> _changes = [];
     private ImmutableArray<Finding> _notes = [];
@@ -40,6 +41,7 @@ internal sealed class LogWindow
         (_spec, Cursor, Read, _dialect) = (spec, cursor, start, dialect);
         Tables = new LogTables(spec, cursor.Definitions, tracker);
         _skipped = new SkippedRows(spec, cursor, dialect.ServerId);
+        _empty = new EmptyTables(spec.Filter, cursor.EmptyTables);
         _guard = new ColumnGuard(spec, cursor.Lineage)
         {
             ColumnsOf = table => _beforeStatement?[table]?.Columns.Select(column => column.Spelled) ?? [],
@@ -109,11 +111,18 @@ internal sealed class LogWindow
         if (chunk.Columns is { } table)
         {
             _guard.Admit(table);
+            _empty.Remove(table.Id);
+            Tables.NoteExisting(table.Id);
         }
 
         long ts = Timestamps.OfSnapshot(Cursor.Ts, _spec.HasWatermarks);
         Piece piece = chunk.Send(
-            Cursor with { Lineage = _guard.Lineage, Ts = chunk.IsEnd ? ts : Cursor.Ts },
+            KeepDefinitions() with
+            {
+                Lineage = _guard.Lineage,
+                EmptyTables = _empty.Stored,
+                Ts = chunk.IsEnd ? ts : Cursor.Ts,
+            },
             OriginAt(ts, now, Read.Position));
         Cursor = piece.After!;
         return piece;
@@ -209,6 +218,7 @@ internal sealed class LogWindow
             Ts = _origin!.Ts,
             Lineage = _guard.Lineage,
             Definitions = Tables.Definitions,
+            EmptyTables = _empty.Stored,
         };
         foreach (QualifiedName table in _snapshots)
         {
@@ -250,6 +260,7 @@ internal sealed class LogWindow
             _created = null;
         }
 
+        _empty.Remove(LogTables.NameOf(rows.Table));
         try
         {
             if (!Sends(rows) || SkipIfUndecodable(rows)
@@ -357,11 +368,20 @@ internal sealed class LogWindow
             AddSchemaChanges(ddl, steps, [.. head.Tables.Select(_dialect.Spell)]);
         }
 
-        var moved = new MovedRows(_spec, RowEffects.Of(logged, steps, _beforeStatement));
+        TakeMovedRows(logged, steps);
+    }
+
+    private void TakeMovedRows(LoggedDdl logged, ImmutableArray<TableStep> steps)
+    {
+        var effects = new RowEffects(_spec, logged, _beforeStatement, Tables.Definitions);
+        var moved = new MovedRows(_spec, effects.Complete(steps), table => _empty.Has(table, _beforeStatement));
         if (!_isSkipping)
         {
             moved.RequireNoGap();
         }
+
+        _empty.Follow(logged.Names, _beforeStatement, Tables.Definitions);
+        moved.Filled.ForEach(_empty.Remove);
 
         foreach (QualifiedName table in moved.Truncates.Distinct())
         {

@@ -243,13 +243,11 @@ internal sealed class MySqlSource : IChangeSource
         long ts = Timestamps.Of(long.Parse(now, CultureInfo.InvariantCulture));
 
         // They are stored with the first position: after a crash, a DDL may have taken them away.
-        FoundDefinitions? found = !DefinitionReader.IsNeeded(_context.Spec, session.Server)
-            ? null
-            : await new DefinitionReader(session, _context.Spec.Filter)
-                .CompleteAsync(cursor.Definitions ?? TableDefinitions.Empty, end, null, stop).ConfigureAwait(false);
+        FoundDefinitions found = await new DefinitionReader(session, _context.Spec.Filter)
+            .CompleteAsync(cursor.Definitions ?? TableDefinitions.Empty, end, null, stop).ConfigureAwait(false);
         return cursor with
         {
-            Definitions = found?.Known,
+            Definitions = found.Known,
             Position = $"{end}",
             Server = session.Server.Id,
             Proof = proof.Text,
