@@ -13,6 +13,7 @@ internal sealed class MovedRows
     private readonly List<(Gap Gap, string By)> _gaps = [];
 
     /// <param name="wasEmpty">Whether a name is known to have had no rows before the statement.</param>
+    /// <exception cref="FeedException">AO-CAP-8205: rows of an excluded table would be sent.</exception>
     public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps, Func<QualifiedName, bool> wasEmpty)
     {
         (_spec, _wasEmpty) = (spec, wasEmpty);
@@ -31,6 +32,9 @@ internal sealed class MovedRows
                     break;
                 case RowsLeft left:
                     Leave(step.Table, left.By, isAll: false);
+                    break;
+                case Copied copied when steps.Any(other => other is RowsCame && other.Table == copied.Table):
+                    WithholdingCheck.RequireNotExcluded(spec, copied.From, copied.Table);
                     break;
                 case RowsCame came:
                     Come(step.Table, came.By);
@@ -99,6 +103,7 @@ internal sealed class MovedRows
             && moves.Exists(move => move.To == table && TableFilter.IsShadow(move.From));
         foreach ((QualifiedName from, QualifiedName to) in moves.Where(move => move.From != move.To))
         {
+            WithholdingCheck.RequireNotExcluded(_spec, from, to);
             if (!IsSwapped(from))
             {
                 Leave(from, "RENAME", isAll: true);

@@ -79,6 +79,35 @@ internal static class WithholdingCheck
                    + "schema.table.column. For a column that is added later, end it with a wildcard such as .*");
     }
 
+    /// <summary>For rows that move to another table. Exclusions match by name, so a wildcard would send those rows
+    /// there. Only a rule with that very name shows that the user wants them.</summary>
+    /// <exception cref="FeedException">AO-CAP-8205.</exception>
+    public static void RequireNotExcluded(FeedSpec spec, QualifiedName from, QualifiedName to)
+    {
+        ImmutableArray<TableRule> rules = spec.Filter.Rules;
+        bool isNamed = rules.Any(rule => rule is { IsNot: false, IsOneTable: true } && rule.Matches(to));
+        if (isNamed || !spec.Filter.Passes(to) || TableFilter.IsShadow(from)
+            || rules.LastOrDefault(rule => rule.Matches(from)) is not { IsNot: true, IsComplement: false } exclusion)
+        {
+            return;
+        }
+
+        var name = TableRule.Of(to);
+        string advice = spec.Debezium is null
+            ? $"To withhold them, add '!{name}' at the end of tables. To send them, add '{name}' instead."
+            : $"To withhold them, exclude {name} in the connector's settings too. To send them, change the exclusion "
+                + $"so that it no longer matches {TableRule.Of(from)}.";
+
+        // The check refuses an exclusion without a wildcard that matches nothing.
+        string cleanup = exclusion.IsOneTable
+            ? $" If no table has the old name now, write its rule as '!{exclusion.Schema}.{AsWildcard(from.Table)}'."
+            : "";
+        throw new FeedException(
+            "AO-CAP-8205",
+            $"The rule {exclusion} excludes {TableRule.Of(from)}, but its rows have moved to {name}, which the feed "
+            + $"would send. {advice}{cleanup} Then apply the file and resume the feed; nothing is lost.");
+    }
+
     /// <summary>Whether the pattern ends with the plain name of a column.</summary>
     public static bool NamesColumn(Regex pattern) =>
         JavaPattern.TextOf(pattern).Split('.')[^1] is not "" and var last
@@ -138,8 +167,10 @@ internal static class WithholdingCheck
         string name = rule.Table.Glob is null ? rule.Table.Text : rule.Schema.Text;
         return Error(
             $"{subject} matches no table that the account can see, so it withholds nothing. Correct it. For a table "
-            + $"that is hidden or is created later, write its name with a wildcard, such as {name[..^1]}[{name[^1]}].");
+            + $"that is hidden or is created later, write its name with a wildcard, such as {AsWildcard(name)}.");
     }
+
+    private static string AsWildcard(string name) => $"{name[..^1]}[{name[^1]}]";
 
     private static Finding Error(string reason) => new("AO-CAP-8205", reason) { IsUnmatchedRule = true };
 }

@@ -89,6 +89,8 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
     [InlineData("tables: [w.*]\nrules: [{ table: w.user, where: id > 1 }]", "The rule for w.user matches no table")]
     [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: users.phone }", "No c")]
     [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.mask.with.3.chars: .*.fon }", "No c")]
+    [InlineData("tables: [w.*]\nrules: [{ table: /w.u.*/, where: id > 1 }, { table: w.*, where: id }]", "no effect")]
+    [InlineData("tables: [w.users]\nrules: [{ table: w.*, where: id > 1 }, { table: w.users, where: id }]", null)]
     [InlineData("tables: [w.*, '!w.audit', '!w.audit[s]', '!w.tmp_*', '!mysql.*']", null)]
     [InlineData("debezium: { topic.prefix: p, table.include.list: w.users, column.exclude.list: .*.card.* }", null)]
     public async Task A_rule_that_withholds_nothing_is_an_error_unless_it_is_a_wildcard(string rules, string? error)
@@ -137,6 +139,48 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
 
         string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
         Assert.StartsWith("e.users would send card unmasked", reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_renamed_excluded_table_leads_to_a_file_that_passes_and_withholds_it()
+    {
+        await Server.ExecuteAsync("""
+            CREATE DATABASE x; USE x; CREATE TABLE t (id INT PRIMARY KEY); CREATE TABLE secret LIKE t;
+            INSERT secret VALUES (4111)
+            """);
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [x.*, '!x.secret']");
+        await rig.LiveAsync();
+
+        await Server.ExecuteAsync("USE x; RENAME TABLE secret TO old; INSERT old VALUES (4222); INSERT t VALUES (1)");
+
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || rig.Consumer.Story is not []);
+        Assert.Matches(@"add '!x.old' at the end of tables.*'!x.secre\[t\]'", feed.Reason);
+        await FollowAsync(rig, "tables: [x.*, '!x.secre[t]', '!x.old']");
+        Assert.Equal(["Insert t 1"], await rig.StoryAsync(1));
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_renamed_column_leads_to_a_file_that_passes_and_masks_it()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE y; CREATE TABLE y.t (id INT PRIMARY KEY, card TEXT)");
+        await using Rig rig =
+            await Rig.StartAsync($"{Rig.Source(Server)}tables: [y.*]\ncolumns: [{{ table: y.t, drop: [card] }}]");
+        await rig.LiveAsync();
+
+        await Server.ExecuteAsync(
+            "USE y; INSERT t VALUES (1, '4111'); ALTER TABLE t CHANGE card pan TEXT; INSERT t VALUES (2, '4222')");
+
+        string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
+        Assert.Contains("rule for y.t names a table or column that no longer exists", reason, StringComparison.Ordinal);
+        await FollowAsync(rig, "tables: [y.*]\ncolumns: [{ table: y.t, mask: [pan] }]");
+        Assert.Equal(["Insert t 1", "Insert t 2,****"], await rig.StoryAsync(2));
+    }
+
+    private async Task FollowAsync(Rig rig, string rules)
+    {
+        Assert.DoesNotContain(await rig.CheckAsync(Rig.Source(Server) + rules), finding => !finding.IsWarning);
+        await rig.ApplyAsync(Rig.Source(Server) + rules);
+        await rig.Feeds.ResumeAsync(Rig.Feed);
     }
 
     private static bool? Evaluate(string condition, SqlValue value)
