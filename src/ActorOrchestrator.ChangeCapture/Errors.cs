@@ -19,7 +19,7 @@ internal static class Errors
             "AO-CAP-8102",
             "The binlog or etcd history that a feed needs is gone.",
             "The source has purged or compacted it while the feed was behind.",
-            "Empty the consumer's tables, and run `ao feed resume NAME --snapshot`. Or skip the gap with `--from-now`."),
+            "Empty the consumer's tables, and run `ao feed resume NAME --snapshot`. `--from-now` skips the gap."),
         new(
             "AO-CAP-8103",
             "The binlog that a feed needs will be purged soon.",

@@ -268,7 +268,7 @@ public sealed class FeedStart
 
     /// <summary>
     /// At the current end of the log, and all rows are sent again. Rows that were deleted in between stay at the
-    /// consumer.
+    /// consumer, unless the feed sends truncates: it then begins with one for each table.
     /// </summary>
     public static FeedStart Snapshot { get; } = new(null, true);
 

@@ -81,7 +81,8 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
         Assert.Equal(Gap, (await rig.UntilAsync(view => view.State is FeedState.Failed)).Code);
         Assert.Empty(rig.Consumer.Changes);
 
-        await rig.ApplyAsync($"{feed}\naccept: {{ g.u: [unlogged-changes] }}");
+        // Without the table's former definition, the MODIFY may also have changed its key.
+        await rig.ApplyAsync($"{feed}\naccept: {{ g.u: [unlogged-changes, truncates] }}");
         Assert.Equal(["Insert t 1,2", "Delete t 1,2", "Insert u 6,5"], await rig.StoryAsync(3));
     }
 

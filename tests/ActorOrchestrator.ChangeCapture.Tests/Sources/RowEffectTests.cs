@@ -104,7 +104,7 @@ public sealed class RowEffectTests
 
     [Theory]
     [InlineData("CREATE TABLE n (id INT)", true)]
-    [InlineData("DO 0", true)]
+    [InlineData("FLUSH TABLES", true)]
     [InlineData("RENAME TABLE etl.x TO n", false)]
     [InlineData("CREATE TABLE n LIKE t; RENAME TABLE n TO _n_del, _n_gho TO n", false)]
     [InlineData("CREATE TABLE n LIKE t; ALTER TABLE n IMPORT TABLESPACE", false)]

@@ -79,7 +79,8 @@ internal sealed class WrittenLog(string file = "")
         Status = StartPlan.Apply(StoredJson.Read<StatusRecord>(StoredJson.Write(Status).Span).Value!, Feed, Spec);
         var dialect = new LogDialect(ServerFlavor.MariaDb, 1) { LowersNames = LowersNames };
         var start = BinlogCheckpoint.Parse(Status.Checkpoint.Position!);
-        return new(Spec, Status.Checkpoint with { Definitions = Definitions }, start, dialect, new(Spec.Filter, _ => true));
+        Cursor cursor = Status.Checkpoint with { Definitions = Definitions };
+        return new(Spec, cursor, start, dialect, new(Spec.Filter, _ => true));
     }
 
     /// <summary>Each statement is a transaction.</summary>
