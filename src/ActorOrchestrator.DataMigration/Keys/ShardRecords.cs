@@ -158,6 +158,11 @@ internal sealed record OptimistOperation(
     [JsonIgnore]
     public bool IsCarriedOut => Done && Stage is ConflictStage.None or ConflictStage.Unlocked;
 
+    /// <summary>Whether its table is about to pass its DDLs.</summary>
+    [JsonIgnore]
+    public bool IsUnderWay =>
+        Stage is ConflictStage.Resolved || (!Done && Stage is ConflictStage.None or ConflictStage.Unlocked);
+
     /// <summary>Whether its table has statements to execute in the target, and has not acknowledged them.</summary>
     [JsonIgnore]
     public bool IsOpenOrder =>

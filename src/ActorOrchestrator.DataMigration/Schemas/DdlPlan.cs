@@ -115,6 +115,11 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         var draft = new TableDraft(
             table.WithForeignKeys(table.ForeignKeys.Select(key => key.In(step.Target.Schema))), dialect, Shards,
             step.Origin?.Mirror?.Before);
+        foreach (IndexSchema key in step.Origin?.Loss?.In(draft.Before) ?? [])
+        {
+            draft.Apply(new DropIndex(step.Target, key.Name));
+        }
+
         foreach (DdlStatement part in parts)
         {
             if (part is CreateTable create)

@@ -161,6 +161,10 @@ internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsS
     [JsonIgnore]
     public bool MeetsRemains { get; init; }
 
+    /// <summary>Of a shard; null for other tables.</summary>
+    [JsonIgnore]
+    public KeyLoss? Loss { get; init; }
+
     /// <summary>Null unless the target has the table's foreign keys. A shard gets it when its lock has resolved, so it
     /// is never stored.</summary>
     [JsonIgnore]

@@ -8,7 +8,7 @@ internal sealed class OtherSources
 {
     private readonly Func<IEnumerable<SubtaskConfig>> _configs = () => [];
     private readonly Func<IEnumerable<(ShardTableId Id, ShardTableRecord Record)>> _tables = () => [];
-    private readonly Func<IEnumerable<TableName>> _locked = () => [];
+    private readonly Func<Dictionary<TableName, SettledShards>> _settled = () => [];
     private readonly string _own = "";
 
     /// <summary>A worker makes one in each tick, so the larger families of keys are read only on demand.</summary>
@@ -18,7 +18,7 @@ internal sealed class OtherSources
         _configs = () => snapshot.All(keys.Subtasks)
             .Where(one => one.Key.Task.Is(own.Task) && one.Key != own).Select(one => one.Value);
         _tables = () => snapshot.Entries(keys.ShardTables, own.Task).Select(one => (one.Key, one.Value.Value));
-        _locked = () => snapshot.Entries(keys.OptimistInfos, own.Task).Select(one => one.Value.Value.Target);
+        _settled = () => SettledShards.Of(keys, snapshot, own.Task);
         Markers = snapshot.Entries(keys.ShardSources, own.Task).Where(one => !one.Key.Source.Is(own.Source))
             .ToDictionary(one => one.Key.Source, one => one.Value.Value, StringComparer.Ordinal);
     }
@@ -43,13 +43,13 @@ internal sealed class OtherSources
         .SelectMany(shard => shard.Record.Conversions ?? [], (shard, conversion) => (shard.Record.Target, conversion))
         .ToLookup(one => one.Target, one => one.conversion);
 
-    /// <summary>By merged table, with those of this source. Tables with an optimistic lock are left out.</summary>
-    public ILookup<TableName, ShardTableRecord> UnlockedShards()
-    {
-        HashSet<TableName> locked = [.. _locked()];
-        return _tables().Select(shard => shard.Record).Where(shard => !locked.Contains(shard.Target))
-            .ToLookup(shard => shard.Target);
-    }
+    /// <summary>By merged table, with those of this source.</summary>
+    public IReadOnlyDictionary<TableName, SettledShards> Settled => field ??= _settled();
+
+    /// <summary>The definitions of the shards that write to a merged table, with those of this source.</summary>
+    public IEnumerable<TableSchema> MembersOf(TableName target) => _tables().Select(shard => shard.Record)
+        .Where(shard => shard.Target == target && !shard.IsOutside)
+        .Select(shard => shard.Schema).Distinct(StringComparer.Ordinal).Select(sql => TableSchema.Parse(sql));
 
     public IEnumerable<(SubtaskConfig Config, TableName Table)> ShardsOf(TableName target) =>
         _tables().Where(shard => shard.Record.Target == target && !shard.Id.Source.Is(_own)).Join(

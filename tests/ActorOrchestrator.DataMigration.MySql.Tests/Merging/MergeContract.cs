@@ -424,11 +424,122 @@ public sealed class MergeContract(SourceServers servers)
 
             await cluster.RunAsync(1, "DROP TABLE t");
 
-            await RealTime.UntilAsync(async () => "a,shard".Is(await ListAsync(
-                "COLUMN_NAME FROM information_schema.STATISTICS "
-                + $"WHERE TABLE_SCHEMA = '{cluster.Name}' AND INDEX_NAME = 'u' AND NOT NON_UNIQUE")));
+            await ExpectUniqueKeysAsync(cluster, "a,shard");
         },
         ByTenant);
+
+    [Theory]
+    [InlineData("", "ADD UNIQUE ua (a)", "ADD UNIQUE ub (a)")]
+    [InlineData(", UNIQUE k (a)", "DROP KEY k; ALTER TABLE t ADD UNIQUE k9 (a)", "")]
+    [InlineData(", UNIQUE k (a)", "ADD UNIQUE k9 (a); ALTER TABLE t DROP KEY k", "")]
+    [InlineData(", UNIQUE k (b)", "DROP KEY k, ADD UNIQUE k (a)", "DROP KEY k; ALTER TABLE t ADD UNIQUE k2 (a)")]
+    public Task A_unique_key_that_shards_name_differently_reaches_the_target(string key, string first, string second) =>
+        RunAsync("shard-mode: optimistic", TableWith(key), async cluster =>
+        {
+            await cluster.RunAsync(0, $"ALTER TABLE t {first}");
+            await cluster.RunAsync(1, $"ALTER TABLE t {second}");
+
+            await CatchUpAsync(cluster);
+            await ExpectUniqueKeysAsync(cluster, "a,shard");
+        },
+        ByTenant);
+
+    [Fact]
+    public Task The_last_shard_adds_a_unique_key_under_its_own_name_before_it_is_caught_up() =>
+        RunAsync("shard-mode: optimistic", Table, async cluster =>
+        {
+            await ReleaseAsync(cluster, "ALTER TABLE t ADD UNIQUE u# (a)");
+
+            Assert.Equal("u1", await ListAsync($"INDEX_NAME {UniqueKeysOf(cluster)}"));
+        });
+
+    [Theory]
+    [InlineData("optimistic")]
+    [InlineData("pessimistic")]
+    public Task A_shard_that_drops_a_unique_key_removes_it_from_the_target_under_any_name(string mode) =>
+        MergeCluster.RunAsync(servers, ["a", "b"], async cluster =>
+        {
+            await cluster.RunAsync(0, TableWith(", UNIQUE u0 (a)").Replace('#', '0'));
+            await cluster.StartAsync($"shard-mode: {mode}", sources: "a");
+            await CatchUpAsync(cluster);
+            await cluster.RunAsync(1, TableWith(", UNIQUE u1 (a)").Replace('#', '1'));
+            await cluster.StartAsync($"shard-mode: {mode}");
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(1, "ALTER TABLE t DROP KEY u1; INSERT t VALUES (11, 1, 1)");
+
+            await CatchUpAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: false);
+        });
+
+    [Fact]
+    public Task A_shard_that_joins_without_a_unique_key_removes_it_from_the_target_under_any_name() =>
+        MergeCluster.RunAsync(servers, ["a", "a", "b"], async cluster =>
+        {
+            await cluster.RunAsync(0, TableWith(", UNIQUE u0 (a)").Replace('#', '0'));
+            await cluster.RunAsync(1, TableWith(", UNIQUE u1 (a)").Replace('#', '1'));
+            await cluster.StartAsync(Keeping, sources: "a");
+            await CatchUpAsync(cluster);
+            await servers.Target.ExecuteAsync($"ALTER TABLE {cluster.Name}.t RENAME INDEX u0 TO of_a_former_shard");
+
+            await cluster.RunAsync(2, $"{TableWith("").Replace('#', '2')}, (12, 2, 2)");
+            await cluster.StartAsync(Keeping);
+
+            await CatchUpAsync(cluster);
+            await cluster.AssertMergedAsync(isLevel: false);
+        });
+
+    [Theory]
+    [InlineData(0, "DROP KEY k")]
+    [InlineData(1, "DROP KEY k")]
+    [InlineData(1, "DROP KEY k, ADD KEY k (a)")]
+    public Task A_unique_key_returns_when_the_shard_that_has_just_dropped_it_is_dropped(int shard, string change) =>
+        RunAsync("shard-mode: optimistic\nfollow-shards: true", TableWith(", UNIQUE k (a)"), async cluster =>
+        {
+            await cluster.RunAsync(shard, $"ALTER TABLE t {change}; DROP TABLE t");
+
+            await CatchUpAsync(cluster);
+            await ExpectUniqueKeysAsync(cluster, "a,shard");
+        },
+        ByTenant);
+
+    [Theory]
+    [InlineData("pessimistic")]
+    [InlineData("optimistic")]
+    public Task A_table_that_keeps_former_rows_gets_the_unique_key_that_its_new_shard_has_added_alone(string mode) =>
+        RunAsync($"shard-mode: {mode}\nfollow-shards: false", TableWith(""), async cluster =>
+        {
+            // The second shard keeps the new table outside until it has its key.
+            await cluster.RunAsync(
+                0, "DROP TABLE t; CREATE TABLE t (id INT PRIMARY KEY, a INT, c INT); ALTER TABLE t ADD UNIQUE u (c)");
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(1, "DROP TABLE t");
+
+            await ExpectUniqueKeysAsync(cluster, "c");
+        });
+
+    [Fact]
+    public Task Former_rows_that_a_unique_key_refuses_stop_the_task_until_the_table_is_copied() =>
+        RunAsync("shard-mode: pessimistic\nfollow-shards: false", TableWith(""), async cluster =>
+        {
+            await cluster.RunAsync(0, "UPDATE t SET a = 1; DROP TABLE t");
+            await cluster.RunAsync(1, "DROP TABLE t");
+            await CatchUpAsync(cluster);
+
+            await cluster.RunAsync(0, "CREATE TABLE t (id INT PRIMARY KEY, a INT UNIQUE); INSERT t VALUES (5, 5)");
+
+            await ExpectStopAsync(cluster, "AO-WRK-4245", "[unique-keys]");
+            Assert.True(await cluster.TryRepairAsync());
+            await RealTime.UntilAsync(() => cluster.TryCatchUpAsync(TimeSpan.FromSeconds(1)));
+            await ExpectUniqueKeysAsync(cluster, "a");
+        });
+
+    private static string TableWith(string key) =>
+        $"CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT{key}); INSERT t VALUES (#, #, #)";
+
+    private static string UniqueKeysOf(MergeCluster cluster) => "FROM information_schema.STATISTICS "
+        + $"WHERE TABLE_SCHEMA = '{cluster.Name}' AND INDEX_NAME <> 'PRIMARY' AND NOT NON_UNIQUE";
 
     private static async Task ConvertInOwnZonesAsync(MergeCluster cluster)
     {
@@ -484,6 +595,10 @@ public sealed class MergeContract(SourceServers servers)
             await cluster.RunAsync(0, release);
             await test(cluster);
         });
+
+    /// <param name="columns">Of all unique keys except the primary key.</param>
+    private Task ExpectUniqueKeysAsync(MergeCluster cluster, string columns) =>
+        RealTime.UntilAsync(async () => columns.Is(await ListAsync($"COLUMN_NAME {UniqueKeysOf(cluster)}")));
 
     private Task UntilTargetHasAsync(string session) => RealTime.UntilAsync(async () =>
         await ListAsync($"ID FROM information_schema.PROCESSLIST WHERE ID <> CONNECTION_ID() AND ({session})") != "");

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.MySql.Schemas.Lattice;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Membership;
@@ -50,9 +51,8 @@ internal sealed record Admission(ShardMode Mode, bool AcceptsDifferences)
     /// <summary>The keys that the join loses with a shard, and that would refuse its rows.</summary>
     public static IEnumerable<string> UniqueKeysLackedBy(ShardVersion shard, IEnumerable<ShardVersion> members) =>
         from index in members.FirstOrDefault()?.Schema.Indexes ?? []
-        where index is { IsUnique: true, IsPrimary: false }
-            && members.All(member => member.Schema.Indexes.Contains(index))
-            && !shard.Schema.Indexes.Any(own => own.IsUnique && own.Columns.SequenceEqual(index.Columns))
+        where UniqueKeys.IsSecondary(index) && members.All(member => UniqueKeys.Has(member.Schema, index))
+            && !UniqueKeys.Has(shard.Schema, index)
         select index.Name;
 
     // With the same columns, only a unique key can refuse the rows of the one that is behind.

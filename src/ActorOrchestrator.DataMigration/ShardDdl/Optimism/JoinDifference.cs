@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.MySql.Schemas.Lattice;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
@@ -52,9 +53,16 @@ internal sealed class JoinDifference(TableName target, TableSchema[] others, Tab
     {
         IndexSchema? added = after.Indexes.FirstOrDefault(index => before.Index(index.Name) is null)
             ?? after.Index(add.Index.Name);
-        if (added is null || _joined.Index(added.Name) is not { } common)
+        if (added is null)
         {
             return [];
+        }
+
+        if (_joined.Index(added.Name) is not { } common)
+        {
+            // The join goes by names, so it lacks a unique key that the other shards have under other names.
+            bool isLast = !UniqueKeys.Has(before, added) && others.All(other => UniqueKeys.Has(other, added));
+            return isLast ? [ddl] : [];
         }
 
         return [common.Equals(added) ? ddl : new AddIndex(target, common).ToSql(target)];

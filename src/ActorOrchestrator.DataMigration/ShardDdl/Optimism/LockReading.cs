@@ -28,8 +28,7 @@ internal sealed record LockReading(OptimistLock Lock, OptimistTask Task)
 
     /// <summary>Whether a DDL is about to be judged or carried out. A table that has taken its redirect still
     /// has its former schema, until it has reached the DDL again.</summary>
-    public bool IsChanging => !Pending.IsEmpty || Operations.Values.Any(told => told.Value
-        is { Stage: ConflictStage.Resolved } or { Done: false, Stage: ConflictStage.None or ConflictStage.Unlocked });
+    public bool IsChanging => !Pending.IsEmpty || Operations.Values.Any(told => told.Value.IsUnderWay);
 
     /// <summary>Whether a table has said something later than it was told something.</summary>
     public bool IsPending(ShardTableId table) =>

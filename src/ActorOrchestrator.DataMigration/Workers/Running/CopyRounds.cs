@@ -14,7 +14,7 @@ internal sealed class CopyRounds(
     private static readonly TimeSpan ReviewInterval = TimeSpan.FromMinutes(1);
 
     private readonly SubtaskConfig _config = setting.Config;
-    private readonly MembershipOrders _orders = new(tracker.Core, target);
+    private readonly MembershipOrders _orders = new(tracker.Core, target, () => tracker.Others);
     private readonly NarrowingReview _narrowings = new(target, setting.Time);
     private readonly UniqueKeyReview _keys = new(setting, tracker, target, pump);
     private ImmutableSortedDictionary<TableName, SyncTable>? _checked;
@@ -101,7 +101,7 @@ internal sealed class CopyRounds(
             await pump.JumpAsync(new SyncStep(followed), stop).ConfigureAwait(false);
         }
 
-        if (_config.ShardMode is ShardMode.Optimistic)
+        if (_config.HasMembership)
         {
             await _keys.ReviewAsync(stop).ConfigureAwait(false);
         }

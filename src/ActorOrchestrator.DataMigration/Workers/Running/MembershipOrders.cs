@@ -7,7 +7,7 @@ using ActorOrchestrator.DataMigration.Workers.Sync;
 namespace ActorOrchestrator.DataMigration.Workers.Running;
 
 /// <summary>Works out the step that carries out the leader's orders about merged tables.</summary>
-internal sealed class MembershipOrders(SyncCore core, IServerTarget target)
+internal sealed class MembershipOrders(SyncCore core, IServerTarget target, Func<OtherSources> others)
 {
     /// <exception cref="RunnerException">AO-WRK-4240: a table may not be emptied.</exception>
     public async ValueTask<SyncStep> CarryOutAsync(SyncState state, MembershipRecord record, CancellationToken stop)
@@ -106,11 +106,15 @@ internal sealed class MembershipOrders(SyncCore core, IServerTarget target)
         {
             ddls.Add(Unlogged(new DropTable(order.Target), order.Target, state));
         }
-        else if (hasRows is not null)
+        else if (hasRows is not null && order.LostKeys is { } lost)
         {
+            IEnumerable<IndexSchema> keys = others().MembersOf(order.Target).SelectMany(member => member.Indexes)
+                .Where(index => UniqueKeys.IsSecondary(index) && lost.Contains(index.Name, StringComparer.Ordinal));
+            var loss = new KeyLoss([.. keys], state.Tables[name].Schema);
             ddls.AddRange(
-                from key in order.LostKeys ?? []
-                select Unlogged(new DropIndex(order.Target, key), order.Target, state));
+                from key in lost
+                let drop = Unlogged(new DropIndex(order.Target, key), order.Target, state)
+                select drop with { Origin = drop.Origin! with { Loss = loss, Shards = core.ShardsOf(name) } });
         }
 
         return Join(state, name, order.Remains is { IsOwn: true }, ddls);

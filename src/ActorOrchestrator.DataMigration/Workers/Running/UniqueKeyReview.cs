@@ -1,25 +1,27 @@
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
 
-/// <summary>Gives a merged table the unique keys that all its shards have.</summary>
-/// <remarks>In optimistic mode the last shard adds a key to the target. If that shard is dropped instead, the lock ends
-/// and no statement is left that would add it. A table that an operator has created keeps its own keys.</remarks>
+/// <summary>Gives a merged table the unique keys that all its shards have, under any names.</summary>
+/// <remarks>Usually the last shard adds a key to the target. But no statement is left that would add it if that shard
+/// is dropped instead, or if the shards have added it before they joined an existing table. A shard that loses the key
+/// removes it again; see <see cref="KeyLoss"/>. A table that an operator has created keeps its own keys.</remarks>
 internal sealed class UniqueKeyReview(
     RunnerSetting setting, SourceTracker tracker, IServerTarget target, EventPump pump)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly TaskGaps _gaps = new(setting.Config);
-    private Dictionary<TableName, HashSet<string>> _reviewed = [];
+    private readonly LogFilter _filter = new(setting.Config.EventFilters, setting.Config.Matching);
+    private Dictionary<TableName, (long Revision, int Shards)> _reviewed = [];
     private OtherSources? _seen;
     private long _reviewedAt;
 
-    /// <summary>Asks the target about the tables whose shards have other definitions than at the last review.</summary>
+    /// <summary>Asks the target about the tables whose shards have changed since the last review.</summary>
     /// <exception cref="RunnerException">AO-WRK-4245: the target refuses a key.</exception>
     public async ValueTask ReviewAsync(CancellationToken stop)
     {
@@ -29,65 +31,114 @@ internal sealed class UniqueKeyReview(
             return;
         }
 
-        (_seen, _reviewedAt) = (tracker.Others, setting.Time.GetTimestamp());
-        ILookup<TableName, ShardTableRecord> published = _seen.UnlockedShards();
+        _seen = tracker.Others;
         HashSet<TableName> own =
         [
             .. tracker.State.Tables.Values.Where(table => table.IsOwn).Select(table => table.Target),
             .. _seen.Markers.Values.SelectMany(other => other.Remains)
                 .Concat(tracker.State.Remains.Values).Where(one => one.IsOwn).Select(one => one.Target),
         ];
-        Dictionary<TableName, HashSet<string>> reviewed = [];
-        foreach ((TableName name, SyncTable shard) in tracker.State.Tables)
+        Dictionary<TableName, (long, int)> reviewed = [];
+        foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> shards in tracker.State.Tables
+            .Where(one => !one.Value.IsDropped && own.Contains(one.Value.Target)).ToLookup(one => one.Value.Target))
         {
-            IEnumerable<ShardTableRecord> all = published[shard.Target];
-            if (shard.IsDropped || !own.Contains(shard.Target) || reviewed.ContainsKey(shard.Target)
-                || !shard.Schema.Indexes.Any(IsSecondaryUnique) || !all.Any() || all.Any(one => one.IsOutside))
+            (TableName name, SyncTable? shard) = shards.FirstOrDefault(
+                one => !one.Value.IsOutside && !_gaps.Accepts(one.Key, TaskGaps.UniqueKeys));
+            if (shard?.Schema.Indexes.Any(UniqueKeys.IsSecondary) is not true
+                || !_seen.Settled.TryGetValue(shard.Target, out SettledShards? published))
             {
                 continue;
             }
 
-            HashSet<string> schemas = reviewed[shard.Target] = [.. all.Select(one => one.Schema)];
-            if (_reviewed.GetValueOrDefault(shard.Target)?.SetEquals(schemas) is not true
-                && !_gaps.Accepts(name, TaskGaps.UniqueKeys))
+            reviewed[shard.Target] = (published.Revision, published.Shards.Length);
+            if (_reviewed.GetValueOrDefault(shard.Target) == reviewed[shard.Target])
             {
-                await AddMissingAsync(name, shard, [.. schemas.Select(sql => TableSchema.Parse(sql))], stop)
-                    .ConfigureAwait(false);
+                continue;
+            }
+
+            // This source may not have published its last changes yet.
+            IEnumerable<TableSchema> local = shards.Select(one => one.Value.Schema);
+            foreach (IndexSchema key in await FindMissingAsync(name, local, published, stop).ConfigureAwait(false))
+            {
+                // A shard may have begun to drop this key while the target was building the previous one.
+                if (tracker.Others.Settled.GetValueOrDefault(shard.Target)?.Revision != published.Revision)
+                {
+                    reviewed.Remove(shard.Target);
+                    break;
+                }
+
+                await AddAsync(name, shard.Target, key, stop).ConfigureAwait(false);
             }
         }
 
-        _reviewed = reviewed;
+        (_reviewed, _reviewedAt) = (reviewed, setting.Time.GetTimestamp());
     }
 
-    private static bool IsSecondaryUnique(IndexSchema index) => index is { IsUnique: true, IsPrimary: false };
-
-    private async ValueTask AddMissingAsync(TableName name, SyncTable shard, TableSchema[] all, CancellationToken stop)
+    private async ValueTask<List<IndexSchema>> FindMissingAsync(
+        TableName name, IEnumerable<TableSchema> local, SettledShards published, CancellationToken stop)
     {
-        TableSchema? merged = await target.GetSchemaAsync(shard.Target, stop).ConfigureAwait(false);
-        IEnumerable<IndexSchema> missing = shard.Schema.Indexes.Where(index => IsSecondaryUnique(index)
-            && merged is not null && merged.Index(index.Name) is null
-            && Array.TrueForAll(all, other => other.Indexes.Contains(index)));
-        foreach (IndexSchema key in missing)
+        SyncTable shard = tracker.State.Tables[name];
+        (TableSchema Schema, bool IsOutside)[] versions =
+        [
+            .. published.Shards.Select(one => (one.Schema, one.IsOutside)).Distinct()
+                .Select(one => (TableSchema.Parse(one.Schema), one.IsOutside)),
+        ];
+        IndexSchema[] common =
+        [
+            .. shard.Schema.Indexes.Where(key => UniqueKeys.IsSecondary(key)
+                && versions.Select(one => one.Schema).Concat(local).All(other => UniqueKeys.Has(other, key))),
+        ];
+        if (common is [] || await target.GetSchemaAsync(shard.Target, stop).ConfigureAwait(false) is not { } shown)
         {
-            string sql = new AddIndex(shard.Target, key).ToSql(shard.Target);
-            var origin = new DdlOrigin([new WrittenDdl(sql)])
+            return [];
+        }
+
+        TableSchema merged = new ShardKeys(tracker.Core.ShardsOf(name)).Strip(shown);
+        List<IndexSchema> missing = [];
+        foreach (IndexSchema key in common)
+        {
+            // All sources choose the same name, so the key is added once. Another index may have a shard's name.
+            string[] names =
+            [
+                .. versions.Where(one => !one.IsOutside).SelectMany(one => one.Schema.Indexes)
+                    .Where(index => !index.IsPrimary && UniqueKeys.AreSame(index, key)).Select(index => index.Name)
+                    .Order(StringComparer.Ordinal),
+                $"_ao_unique_{ShardForms.Digest([key.ColumnList])}",
+            ];
+
+            // Servers rewrite prefixes and expressions, so a key with such a name is not compared exactly.
+            bool isThere = UniqueKeys.Has(merged, key) || names.Any(one => merged.Index(one)?.Resembles(key) is true);
+            if (!isThere && !missing.Exists(other => UniqueKeys.AreSame(other, key)))
             {
-                IsUnlogged = true,
-                Shards = [.. ShardColumns.Of(setting.Config, name).Select(column => column.Name)],
-            };
-            var change = new DdlChange(shard.Target, sql, tracker.State.Cursor) { Origin = origin };
-            try
-            {
-                await pump.JumpAsync(new SyncStep(tracker.State) { Ddls = [change] }, stop).ConfigureAwait(false);
+                missing.Add(key with { Name = names.FirstOrDefault(one => merged.Index(one) is null, names[^1]) });
             }
-            catch (RunnerException refused) when (!refused.IsPassing)
-            {
-                throw _gaps.Stop(
-                    [name],
-                    TaskGaps.UniqueKeys,
-                    $"{shard.Target} lacks the unique key {Quoted.Write(key.Name)} of its shards. {refused.Reason} If "
-                    + $"it has rows of former shards, run {MergeRules.CopyCommand(setting.Config, shard.Target)}.");
-            }
+        }
+
+        return missing;
+    }
+
+    private async ValueTask AddAsync(TableName shard, TableName merged, IndexSchema key, CancellationToken stop)
+    {
+        string sql = new AddIndex(merged, key).ToSql(merged);
+        if (!_filter.Passes(shard, EventKinds.AlterTable, sql)
+            || !_filter.PassesPart(shard, EventKinds.ModifyConstraint, sql))
+        {
+            return;
+        }
+
+        var origin = new DdlOrigin([new WrittenDdl(sql)]) { IsUnlogged = true, Shards = tracker.Core.ShardsOf(shard) };
+        var change = new DdlChange(merged, sql, tracker.State.Cursor) { Origin = origin };
+        try
+        {
+            await pump.JumpAsync(new SyncStep(tracker.State) { Ddls = [change] }, stop).ConfigureAwait(false);
+        }
+        catch (RunnerException refused) when (!refused.IsPassing)
+        {
+            throw _gaps.Stop(
+                [shard],
+                TaskGaps.UniqueKeys,
+                $"{merged} lacks the unique key {Quoted.Write(key.Name)} of its shards. {refused.Reason} If it has "
+                + $"rows of former shards, run {MergeRules.CopyCommand(setting.Config, merged)}.");
         }
     }
 }

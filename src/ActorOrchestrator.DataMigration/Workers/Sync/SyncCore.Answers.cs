@@ -259,10 +259,12 @@ internal sealed partial class SyncCore
                    name, table with { Applied = isGroup ? table.Park!.Reached : at, Park = null }),
         ];
         bool meetsRemains = hasRemains && (isGroup || isAlone);
+        TableSchema former = state.Tables[wait.Table].Schema;
+        IEnumerable<IndexSchema> dropped = executed.Select(ShardDdls.Read).OfType<DropIndex>()
+            .Select(drop => former.Index(drop.Index)).OfType<IndexSchema>();
+        var loss = new KeyLoss([.. dropped.Where(UniqueKeys.IsSecondary)], done.Tables[wait.Table].Schema);
         DdlOrigin? origin = OriginOf(wait.Table) is { } written
-            ? WithKeys(
-                written with { IsAlone = isAlone, MeetsRemains = meetsRemains }, wait.Table,
-                state.Tables[wait.Table].Schema)
+            ? WithKeys(written with { IsAlone = isAlone, MeetsRemains = meetsRemains, Loss = loss }, wait.Table, former)
             : null;
         return new SyncStep(isGroup ? Parks.GoBack(done, passed) : done with { Tables = done.Tables.SetItems(passed) })
         {

@@ -60,7 +60,7 @@ internal sealed partial class SyncCore
         };
     }
 
-    private ImmutableArray<string> ShardsOf(TableName name) =>
+    public ImmutableArray<string> ShardsOf(TableName name) =>
         [.. ShardColumns.Of(config, name).Select(column => column.Name)];
 
     /// <summary>Whether a statement cannot be followed, and need not be: a later snapshot brings all that it has done.

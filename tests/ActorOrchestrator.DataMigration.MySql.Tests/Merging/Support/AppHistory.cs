@@ -38,6 +38,7 @@ internal sealed class AppHistory(Random random)
 {
     private static readonly string[] TableNames = ["t0", "t1", "t2", "t3"];
     private static readonly string[] ColumnNames = ["a", "b", "c", "d", "e"];
+    private static readonly string[] IndexNames = ["i0", "i1", "i2"];
     private static readonly string[] Types = ["INT", "BIGINT", "VARCHAR(20)", "VARCHAR(40)"];
     private static readonly string[] TimeTypes = ["DATETIME(6)", "DATETIME(2)", "DATETIME"];
 
@@ -76,7 +77,8 @@ internal sealed class AppHistory(Random random)
             < 48 => ReplaceColumn,
             < 56 => ChangeGenerated,
             < 64 => AddIndex,
-            < 74 => RedefineIndex,
+            < 71 => RedefineIndex,
+            < 74 => ReplaceIndex,
             < 77 => DropIndex,
             < 83 => ChangeParent,
             < 89 => RenameTable,
@@ -223,7 +225,7 @@ internal sealed class AppHistory(Random random)
 
     private void AddIndex(AppTable table)
     {
-        if (FreeName(["i0", "i1", "i2"], table.Indexes.Select(index => index.Name)) is not { } name)
+        if (FreeName(IndexNames, table.Indexes.Select(index => index.Name)) is not { } name)
         {
             return;
         }
@@ -248,6 +250,22 @@ internal sealed class AppHistory(Random random)
         string key = $"{(index.IsUnique ? "UNIQUE " : "")}KEY {index.Name} ({column.Name})";
         Add($"{backfill}ALTER TABLE {table.Name} DROP INDEX {old.Name}, ADD {key}",
             table, table with { Indexes = table.Indexes.Replace(old, index) });
+    }
+
+    /// <summary>Shards before and after these two steps have the same key under different names.</summary>
+    private void ReplaceIndex(AppTable table)
+    {
+        if (table.Indexes.Find(index => index.IsUnique) is not { } old
+            || FreeName(IndexNames, table.Indexes.Select(index => index.Name)) is not { } name)
+        {
+            RedefineIndex(table);
+            return;
+        }
+
+        AppTable without = table with { Indexes = table.Indexes.Remove(old) };
+        Add($"DROP INDEX {old.Name} ON {table.Name}", table, without);
+        Add($"CREATE UNIQUE INDEX {name} ON {table.Name} ({old.Column})",
+            without, without with { Indexes = without.Indexes.Add(old with { Name = name }) });
     }
 
     private void ChangeGenerated(AppTable table)

@@ -77,8 +77,12 @@ internal static class MergeJudge
             () => difference!);
     }
 
+    /// <summary>By their columns, since shards may give one key different names.</summary>
     private static ImmutableHashSet<string> UniqueKeysOf(Table table) =>
-        [.. table.Definition.Split(", ").Where(part => part.Split(' ') is [_, "0", _])];
+    [
+        .. table.Definition.Split(", ").Select(part => part.Split(' ')).Where(words => words is [_, "0", _])
+            .Select(words => words[^1]),
+    ];
 
     private static bool Fits(Table? target, Table shard, bool mayBeWider)
     {
