@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
@@ -189,12 +190,20 @@ internal sealed class TaskProgress(
         string names = string.Join(',', tables.Select(table => Quoted.Text($"table/{table}")));
         List<string[]> rows = await servers.Target.QueryAsync(
             $"SELECT name,value FROM {_meta.Note} WHERE subtask={id} AND (id='{SqlText.Digest("state")}' "
-            + $"OR {(tables is [] ? "name LIKE 'table/%'" : $"name IN ({names})")} AND value LIKE '%\"park\":%') "
+            + $"OR {(tables is [] ? "name LIKE 'table/%'" : $"name IN ({names})")} "
+            + "AND (value LIKE '%\"park\":%' OR value LIKE '%\"narrowings\":%')) "
             + $"AND NOT EXISTS (SELECT 1 FROM {_meta.Redo} r JOIN {_meta.Checkpoint} c USING (subtask,lane) "
             + $"WHERE subtask={id} AND r.piece=0 AND r.number>c.number)",
             stop).ConfigureAwait(false);
+
+        // A shard that has narrowed a column has other values than the target until all shards have. A comparison of
+        // its table does not wait for that, and reports the rows.
+        bool AwaitsOtherShards(TableName name, SyncTable table) =>
+            tables is [] && table is { Narrowings: not null, IsDropped: false }
+            && !new TaskGaps(source.Config).Accepts(name, TaskGaps.ConvertedValues);
+
         return StateOf(rows) is { Unit: SyncUnit.Sync } state
-            && state.Tables.Values.All(table => table.Park is null)
+            && state.Tables.All(table => table.Value.Park is null && !AwaitsOtherShards(table.Key, table.Value))
             && LogPlace.Of(state.Cursor, source.Server.Profile.Flavor)?.Covers(end) is true;
     }
 }

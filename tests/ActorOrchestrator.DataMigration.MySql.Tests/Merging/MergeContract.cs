@@ -64,9 +64,11 @@ public sealed class MergeContract(SourceServers servers)
     public Task A_shard_that_has_rounded_a_column_is_not_caught_up_until_all_have_done_so() =>
         RunAsync("shard-mode: optimistic", TimedTable, async cluster =>
         {
-            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME(2)");
+            // The row moves the checkpoint to the end of the binlog.
+            await cluster.RunAsync(0, "ALTER TABLE t MODIFY a DATETIME(2); INSERT t VALUES (10, NULL)");
             SubtaskView waiting = await cluster.ExpectReasonAsync($"`{cluster.Name}_0`.`t` has narrowed `a`");
             Assert.Equal(("", true, false), (waiting.Code, waiting.IsBlocked, waiting.Figures.IsCaughtUp));
+            Assert.False(await cluster.TryCatchUpAsync(TimeSpan.FromSeconds(5)));
 
             await cluster.RunAsync(1, "ALTER TABLE t MODIFY a DATETIME(2)");
             await CatchUpAsync(cluster);
