@@ -94,10 +94,18 @@ internal sealed class MySqlTarget : IServerTarget
         bool? hasRows = null;
         await ExplainedAsync(async () =>
         {
-            if (await DdlExecutor.ShowCreateAsync(_lanes[0], table, stop).ConfigureAwait(false) is not null)
+            try
             {
-                hasRows =
-                    await _lanes[0].NumberAsync($"SELECT 1 FROM {table} LIMIT 1", stop).ConfigureAwait(false) is 1;
+                if (await DdlExecutor.ShowCreateAsync(_lanes[0], table, stop).ConfigureAwait(false) is not null)
+                {
+                    hasRows =
+                        await _lanes[0].NumberAsync($"SELECT 1 FROM {table} LIMIT 1", stop).ConfigureAwait(false) is 1;
+                }
+            }
+            catch (BinlogException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
+            {
+                // Another source of a merge has dropped the table between the two queries, to create it anew.
+                hasRows = null;
             }
         }).ConfigureAwait(false);
         return hasRows;
