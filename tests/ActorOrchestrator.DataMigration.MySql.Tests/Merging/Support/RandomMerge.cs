@@ -90,12 +90,14 @@ internal sealed class RandomMerge(MergeCluster cluster, Random random, bool isOp
         await SettleAsync();
     }
 
-    /// <summary>Whether a shard has returned to a definition that another one has yet to leave. The binlog of a source
-    /// that joins now does not tell, so an operator would have to end the lock.</summary>
+    /// <summary>Whether a shard has returned to a definition that another one has yet to leave, or has passed a
+    /// statement that changes nothing. The binlog of a source that joins now does not tell, so an operator would have
+    /// to end the lock.</summary>
     private bool LooksOlderThanItIs(List<AppStep> history) => _shards[1..].Any(shard =>
         Enumerable.Range(_reached, Math.Max(0, shard.Version - _reached)).Any(step =>
             history[step - 1].Tables.Except(history[step].Tables, ReferenceEqualityComparer.Instance).Cast<AppTable>()
-                .Any(left => history[shard.Version - 1].Tables.Exists(now => now.Definition.Is(left.Definition)))));
+                .Any(left => history[shard.Version - 1].Tables.Concat(history[step].Tables)
+                    .Any(later => later.Definition.Is(left.Definition)))));
 
     private async Task MoveAsync()
     {
