@@ -111,8 +111,9 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4820",
             "A task would read its own writes.",
-            "Source and target are one server, and a target table is among those that are moved.",
-            "Correct target-database, routes or block-allow-list."),
+            "The source is the target or replicates from it, and a target table is among those that are moved.",
+            "Correct target-database, routes or block-allow-list. If the target only shares its server_id with a "
+            + "primary of the source, give it another one."),
         new(
             "AO-CHK-4821",
             "A server is reached over the network without TLS.",

@@ -31,6 +31,8 @@ internal sealed class CheckedServer
 
     public bool IsOpen => _connection.State is System.Data.ConnectionState.Open;
 
+    public MySqlConnection Connection => _connection;
+
     public bool IsMariaDb => Profile.IsMariaDb;
 
     /// <summary>A global variable; empty if the server lacks it.</summary>

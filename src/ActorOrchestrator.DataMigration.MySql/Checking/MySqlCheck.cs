@@ -5,6 +5,7 @@ using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
@@ -109,16 +110,17 @@ public sealed class MySqlCheck
         return tables;
     }
 
-    private static async Task<bool> IsTargetAsync(CheckedServer source, CheckedServer target, CancellationToken stop)
+    private static async Task<ReplicationFilter?> FindReturnAsync(
+        CheckedServer source, CheckedServer target, CancellationToken stop)
     {
         try
         {
-            return await OwnWrites.IsOneServerAsync(target.QueryAsync, source.QueryAsync, stop).ConfigureAwait(false);
+            return await OwnWrites.FindReturnAsync(target.QueryAsync, source.Connection, stop).ConfigureAwait(false);
         }
         catch (MySqlException refusal) when (ServerErrors.IsRefusal(refusal))
         {
             // FeatureCheck reports a target that has no named locks, and no worker can write there.
-            return false;
+            return null;
         }
     }
 
@@ -183,7 +185,7 @@ public sealed class MySqlCheck
         async Task<List<MovedTable>> SourcesAsync(HashSet<string> started, CheckedServer? target)
         {
             var all = new List<MovedTable>();
-            List<SubtaskConfig> onTarget = [];
+            List<(SubtaskConfig Subtask, ReplicationFilter Returning)> onTarget = [];
             foreach (SubtaskConfig one in subtasks.Where(one => Only.IsEmpty || Only.Any(one.Source.Is)))
             {
                 if (one.From.Server is { } source)
@@ -197,9 +199,9 @@ public sealed class MySqlCheck
                             all.AddRange(
                                 await CheckSourceAsync(server, one, isNew, report, stop).ConfigureAwait(false));
                             if (target is not null && OwnWrites.CanLoop(one)
-                                && await IsTargetAsync(server, target, stop).ConfigureAwait(false))
+                                && await FindReturnAsync(server, target, stop).ConfigureAwait(false) is { } returning)
                             {
-                                onTarget.Add(one);
+                                onTarget.Add((one, returning));
                             }
                         },
                         stop).ConfigureAwait(false);
@@ -207,7 +209,8 @@ public sealed class MySqlCheck
             }
 
             foreach (string loop in onTarget
-                .Select(one => OwnWrites.FindLoop(one, all.Select(table => table.Target))).OfType<string>())
+                .Select(one => OwnWrites.FindLoop(one.Subtask, all.Select(table => table.Target), one.Returning))
+                .OfType<string>())
             {
                 report.Error(OwnWrites.Code, "", loop);
             }

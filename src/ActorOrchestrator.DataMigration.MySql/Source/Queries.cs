@@ -41,6 +41,30 @@ internal static class Queries
         }
     }
 
+    /// <summary>Each row by the names of its columns.</summary>
+    /// <returns>Null if the account lacks the privilege.</returns>
+    public static async Task<List<Dictionary<string, string>>?> RecordsIfAllowedAsync(
+        this MySqlConnection connection, string sql, CancellationToken stop)
+    {
+        try
+        {
+            using var command = new MySqlCommand(sql, connection) { CommandTimeout = SourceLimits.QuerySeconds };
+            using MySqlDataReader reader = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
+            List<Dictionary<string, string>> rows = [];
+            while (await reader.ReadAsync(stop).ConfigureAwait(false))
+            {
+                rows.Add(Enumerable.Range(0, reader.FieldCount)
+                    .ToDictionary(reader.GetName, at => Text(reader.GetValue(at)), StringComparer.OrdinalIgnoreCase));
+            }
+
+            return rows;
+        }
+        catch (MySqlException refusal) when (SourceFailures.IsDenied(refusal))
+        {
+            return null;
+        }
+    }
+
     /// <summary>A text in SQL, for the sql_mode of a source's sessions.</summary>
     public static string Literal(string text) => $"'{MySqlHelper.EscapeString(text)}'";
 

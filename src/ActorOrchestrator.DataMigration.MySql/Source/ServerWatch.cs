@@ -121,7 +121,8 @@ internal sealed class ServerWatch : IAsyncDisposable
     {
         if (_isTarget)
         {
-            OwnWrites.ThrowIfLoop(_scope.Config, Source.State.Tables.Keys.Select(table => (TableName)table));
+            OwnWrites.ThrowIfLoop(
+                _scope.Config, Source.State.Tables.Keys.Select(table => (TableName)table), ReplicationFilter.None);
         }
     }
 

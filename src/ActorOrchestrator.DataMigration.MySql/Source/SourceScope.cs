@@ -95,7 +95,8 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
             await connection.RunAsync(Session, stop).ConfigureAwait(false);
             if (await OwnWrites.IsTargetAsync(Config, connection.RunAsync, stop).ConfigureAwait(false))
             {
-                await OwnWrites.ThrowIfLoopAsync(Config, connection.RunAsync, stop).ConfigureAwait(false);
+                await OwnWrites.ThrowIfLoopAsync(Config, connection.RunAsync, ReplicationFilter.None, stop)
+                    .ConfigureAwait(false);
             }
 
             return Interlocked.Exchange(ref connection, null);

@@ -20,6 +20,9 @@ internal sealed record Replication(
 
     public bool IsRunning => IsReplica && Standstill is null;
 
+    /// <summary>The filter of its only channel. With several channels, any table may arrive.</summary>
+    public ReplicationFilter Filter => Filters is [var only] ? only : ReplicationFilter.None;
+
     public static string StatusSql(ServerProfile server) => server switch
     {
         { IsMariaDb: true } => "SHOW ALL SLAVES STATUS",
@@ -109,6 +112,8 @@ internal sealed class ReplicationFilter(Func<string, string> option)
            where !part.EndsWith(')')
            select part.TrimStart('(').Split("->")[0],
     ];
+
+    public static ReplicationFilter None { get; } = new(_ => "");
 
     public bool IsEmpty => _rewritten is []
         && (_doDb, _ignoreDb, _doTable, _ignoreTable, _wildDo, _wildIgnore) is ([], [], [], [], [], []);

@@ -152,6 +152,32 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_target_that_is_the_primary_of_the_source_is_refused_but_not_one_with_the_same_server_id()
+    {
+        await using LocalServer primary = await TestServers.StartAsync();
+        await using LocalServer replica = await TestServers.StartAsync("--log-slave-updates");
+        await using LocalServer other = await TestServers.StartAsync();
+        await other.ExecuteAsync($"SET GLOBAL server_id = {await primary.ScalarAsync("SELECT @@server_id")}");
+        await replica.ReplicateAsync(primary);
+        await primary.ExecuteAsync("CREATE DATABASE shop; CREATE TABLE shop.t (id INT PRIMARY KEY)");
+        await replica.CatchUpAsync(primary);
+
+        Assert.Equal((true, false), (await LoopsAsync(primary), await LoopsAsync(other)));
+
+        async Task<bool> LoopsAsync(LocalServer target)
+        {
+            string task = $"name: loop\ntask-mode: all\ntarget-database: {Login(target)}\n"
+                + "mysql-instances: [{ source-id: s }]";
+            SourceConfig source = SourceFile.Read($"source-id: s\nfrom: {Login(replica)}", "source").Value!;
+            return (await new MySqlCheck().RunAsync(TaskFile.Read(task, "task").Value!, [source]))
+                .Any(finding => finding.Code is "AO-CHK-4820");
+        }
+
+        static string Login(LocalServer server) =>
+            $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
+    }
+
+    [Fact]
     public async Task Wrong_servers_and_logins_are_found()
     {
         (string source, string target) = (_from, _to);

@@ -2,6 +2,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
+using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 
@@ -40,6 +41,70 @@ public sealed class OwnWritesContract(SourceServers servers)
         RunnerException refused = await Assert.ThrowsAsync<RunnerException>(() => scope.OpenAsync(default));
 
         Assert.Equal("AO-CHK-4820", refused.Code);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_primary_of_the_source_gets_no_write_until_the_source_is_promoted(bool hidesChannels)
+    {
+        await using LocalServer primary = await TestServers.StartAsync();
+        await using LocalServer replica = await TestServers.StartAsync("--log-slave-updates");
+        await replica.ReplicateAsync(primary);
+        await using Subtask subtask = await Subtask.OnAsync(primary, primary, Table);
+        await replica.CatchUpAsync(primary);
+        subtask.FailOver(replica);
+        if (hidesChannels)
+        {
+            await subtask.UseAccountAsync("SELECT, LOCK TABLES, REPLICATION SLAVE, REPLICATION CLIENT");
+        }
+
+        await subtask.FailsAsync("AO-CHK-4820", $"its own writes to `{subtask.Name}`.`t`");
+        Assert.Null(await primary.ScalarAsync("SHOW DATABASES LIKE 'dm_meta'"));
+
+        await replica.PromoteAsync();
+        await primary.ExecuteAsync($"DROP DATABASE {subtask.Name}");
+        await subtask.AssertEqualAsync();
+    }
+
+    [Fact]
+    public async Task A_chain_of_replicas_from_the_target_stops_the_task_before_any_row_changes()
+    {
+        await using LocalServer target = await TestServers.StartAsync();
+        await using LocalServer middle = await TestServers.StartAsync("--log-slave-updates");
+        await using LocalServer source = await TestServers.StartAsync("--log-slave-updates");
+        await middle.ReplicateAsync(target);
+        await source.ReplicateAsync(middle);
+        await using Subtask subtask = await Subtask.OnAsync(target, target, "CREATE TABLE t (n INT)");
+        await source.CatchUpAsync(target);
+        subtask.FailOver(source);
+
+        // A checkpoint that is written before the copy's snapshot does not come back, but the next one does.
+        StepOutcome? last = null;
+        await subtask.RunUntilAsync(outcome => (last = outcome) is StepOutcome.Failed);
+
+        Assert.Equal("AO-CHK-4820", Assert.IsType<StepOutcome.Failed>(last).Code);
+    }
+
+    [Fact]
+    public async Task Writes_that_return_through_a_later_replication_are_not_applied_again()
+    {
+        await using LocalServer source = await TestServers.StartAsync("--log-slave-updates");
+        await using LocalServer target = await TestServers.StartAsync();
+        await source.ReplicateAsync(target);
+        await using Subtask subtask = await Subtask.OnAsync(target, target, "CREATE TABLE t (n INT)");
+        await source.CatchUpAsync(target);
+        await source.ExecuteAsync("STOP REPLICA");
+        subtask.FailOver(source);
+        await subtask.RunUntilAsync(outcome => outcome is StepOutcome.Idle && subtask.Status.Unit is "sync");
+
+        await source.ExecuteAsync("START REPLICA");
+        await subtask.WriteAsync("INSERT t VALUES (1)");
+        StepOutcome? last = null;
+        await subtask.RunUntilAsync(outcome => (last = outcome) is StepOutcome.Failed || subtask.Status.Rows > 1);
+
+        Assert.Equal("AO-CHK-4820", Assert.IsType<StepOutcome.Failed>(last).Code);
+        Assert.Matches("^[01]$", await subtask.ShowAsync(target, "SELECT COUNT(*) FROM t"));
     }
 
     [Fact]

@@ -19,6 +19,7 @@ internal sealed class LogFollower : IAsyncDisposable
     private readonly RowDecoders _decoders;
     private readonly StatementGate _statements;
     private readonly LoadedRows _loaded;
+    private readonly EchoGuard _echoes;
     private readonly Queue<LogEvent.Row> _kept = new();
     private (RowReader Reader, RowDecoder Decoder)? _rows;
     private RowSlab _slab = new();
@@ -38,6 +39,7 @@ internal sealed class LogFollower : IAsyncDisposable
         _cursor = new LogCursor(scope, start, server.Id);
         _decoders = new RowDecoders(scope, server.IsMariaDb);
         _statements = new StatementGate(scope, server);
+        _echoes = new EchoGuard(scope, watch.Source);
         _log = new SettledLog(new SubtaskLogScope(scope, server.Id), watch.Source, from);
     }
 
@@ -195,6 +197,7 @@ internal sealed class LogFollower : IAsyncDisposable
         {
             case BeginEvent begin:
                 _cursor.Begin(begin);
+                _echoes.OnBegin();
                 (_xid, _hasBegun) = (null, false);
                 _time = begin.Timestamp.ToUnixTimeMilliseconds();
                 return null;
@@ -233,6 +236,7 @@ internal sealed class LogFollower : IAsyncDisposable
     {
         var table = new TableName(rows.Table.Schema, rows.Table.Name);
         _cursor.Enter(table);
+        _echoes.OnRows(table, rows);
         if (rows.MayHideCascades && _cursor.RunEnd > _given)
         {
             _watch.RequireRepeatableCascades(_cursor.Position);

@@ -7,12 +7,14 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Meta;
 /// </summary>
 internal sealed class MetaTables(string schema)
 {
+    public const string CheckpointName = "ao_checkpoint";
+
     private const int Format = 1;
     private const string Id = "CHAR(32) CHARACTER SET ascii NOT NULL";
 
     public string Owner { get; } = $"{Quoted.Write(schema)}.ao_owner";
 
-    public string Checkpoint { get; } = $"{Quoted.Write(schema)}.ao_checkpoint";
+    public string Checkpoint { get; } = $"{Quoted.Write(schema)}.{CheckpointName}";
 
     public string Note { get; } = $"{Quoted.Write(schema)}.ao_note";
 
