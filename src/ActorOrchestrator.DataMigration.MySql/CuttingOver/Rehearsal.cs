@@ -21,6 +21,7 @@ internal static partial class Rehearsal
     private const int PrivilegeNeeded = 1227;
     private const int UnknownTimeZone = 1298;
     private const int CreatorNeedsSuper = 1419;
+    private const string NoSuchDefiner = "1449";
     private const int NoSuchEvent = 1539;
     private const int EventHasExpired = 1589;
 
@@ -73,15 +74,18 @@ internal static partial class Rehearsal
         ComparedServer target, MissingObject one, string definer, string account, CancellationToken stop)
     {
         MissingObject trial = one with { Sql = $"ALTER DEFINER={definer} EVENT {AbsentBeside(one)} DISABLE" };
-        if (await TryAsync(target, trial, stop).ConfigureAwait(false) is not { Number: PrivilegeNeeded } refusal)
+        (MySqlException? refusal, string[] warnings) = await TryAsync(target, trial, stop).ConfigureAwait(false);
+        string? privilege = refusal is { Number: PrivilegeNeeded } ? PrivilegeIn(refusal) : null;
+
+        // An account that may name any definer gets only a note, and the object then fails whenever it is used.
+        if (privilege is "ALLOW_NONEXISTENT_DEFINER" || warnings.Contains(NoSuchDefiner, StringComparer.Ordinal))
         {
-            return null;
+            return $"The target lacks the account {definer}, the definer of {one}. Create it there with its "
+                + "privileges, or add --own-definer.";
         }
 
-        string privilege = PrivilegeIn(refusal);
-        return privilege is "ALLOW_NONEXISTENT_DEFINER"
-            ? $"The target lacks the account {definer}, the definer of {one}. Create it there with its privileges, "
-                + "or add --own-definer."
+        return privilege is null
+            ? null
             : $"The target's account may not create objects for {definer}, such as {one}. Run there: GRANT "
                 + $"{privilege} ON *.* TO {account}; or add --own-definer.";
     }
@@ -91,7 +95,7 @@ internal static partial class Rehearsal
     {
         string create = one.Kind is ObjectKind.Event ? ObjectText.Disabled(text.Sql) : text.Sql;
         string doomed = ObjectText.Doomed(one.Kind, text with { Sql = create }, AbsentBeside(one));
-        MySqlException? refusal = await TryAsync(target, one with { Sql = doomed }, stop).ConfigureAwait(false);
+        (MySqlException? refusal, _) = await TryAsync(target, one with { Sql = doomed }, stop).ConfigureAwait(false);
         return refusal?.Number switch
         {
             null or NoSuchTable or NoSuchEvent or EventHasExpired or UnknownDatabase => null,
@@ -106,13 +110,16 @@ internal static partial class Rehearsal
     }
 
     // Without USE, since the cutover may still have to create the schema.
-    private static async Task<MySqlException?> TryAsync(
+    private static async Task<(MySqlException? Refusal, string[] WarningCodes)> TryAsync(
         ComparedServer target, MissingObject trial, CancellationToken stop)
     {
         try
         {
-            return await RefusalOfAsync(target.QueryAsync($"SET {trial.Settings}", stop)).ConfigureAwait(false)
+            MySqlException? refusal =
+                await RefusalOfAsync(target.QueryAsync($"SET {trial.Settings}", stop)).ConfigureAwait(false)
                 ?? await RefusalOfAsync(target.QueryAsync(trial.Sql, stop)).ConfigureAwait(false);
+            List<string[]> warnings = await target.QueryAsync("SHOW WARNINGS", stop).ConfigureAwait(false);
+            return (refusal, [.. warnings.Select(row => row[1])]);
         }
         finally
         {

@@ -48,13 +48,15 @@ public sealed partial class RehearsalTests
 
         string[] needs = [isMariaDb ? "SET USER" : "SET_ANY_DEFINER", "GRANT EVENT", "GRANT TRIGGER", "trust_function"];
         Assert.All(needs, need => Assert.True(advice.Contains(need, StringComparison.Ordinal), advice));
+        Assert.Contains("lacks the account `deploy`@`%`", await RefusalAsync(cutover), StringComparison.Ordinal);
         if (!isMariaDb)
         {
+            await target.ExecuteAsync("GRANT ALLOW_NONEXISTENT_DEFINER ON *.* TO ao");
             Assert.Contains("lacks the account `deploy`@`%`", await RefusalAsync(cutover), StringComparison.Ordinal);
-            Assert.Equal("0", await source.ScalarAsync(ReadOnly));
-            await target.ExecuteAsync("CREATE USER deploy");
         }
 
+        Assert.Equal("0", await source.ScalarAsync(ReadOnly));
+        await target.ExecuteAsync("CREATE USER deploy");
         await cutover.PlanAsync();
         Assert.Null(await target.ScalarAsync("SHOW TRIGGERS FROM shop") ?? await target.ScalarAsync(Events));
         Assert.DoesNotContain("ao_rehearsal", await BinlogAsync(target), StringComparison.Ordinal);
