@@ -23,7 +23,7 @@ internal sealed record CutoverFacts(TaskView Task)
     /// <summary>Who can write although the servers are read-only, as sentences.</summary>
     public ImmutableArray<string> PrivilegedWriters { get; init; } = [];
 
-    /// <summary>The connections that <c>read_only</c> does not stop, as sentences.</summary>
+    /// <summary>The connections and events that <c>read_only</c> does not stop, as sentences.</summary>
     public ImmutableArray<string> ConnectedWriters { get; init; } = [];
 
     /// <summary>Whether an interrupted cutover has marked the target.</summary>

@@ -257,7 +257,7 @@ internal sealed record CutoverPlan
 
     private static ImmutableArray<string> ConnectionRefusals(ImmutableArray<string> writers) => writers.IsEmpty
         ? []
-        : [.. writers, "If you have made sure that these connections no longer write, add --sources-closed."];
+        : [.. writers, "If you have made sure that they no longer write, add --sources-closed."];
 
     private static string? RefusalOf(SubtaskView subtask) => subtask switch
     {

@@ -4,7 +4,7 @@ using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
-/// <summary>Finds the connections to a server that <c>read_only</c> does not stop.</summary>
+/// <summary>Finds the connections and events of a server that <c>read_only</c> does not stop.</summary>
 /// <remarks>The process list has a connection's user name, but neither its account nor its active roles. So a user
 /// counts as privileged if any account of that name is, or can become so through a role.</remarks>
 /// <param name="server">To be closed.</param>
@@ -29,14 +29,59 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string 
     [GeneratedRegex("^GRANT ((?<role>`([^`]|``)*`(@`([^`]|``)*`)?),? ?)+ TO ", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex RoleGrant { get; }
 
-    /// <returns>A sentence for each user that has such connections, with what to do.</returns>
-    public async Task<List<string>> DescribeAsync(TimeProvider time, CancellationToken stop)
+    /// <returns>A sentence for each such event, and for each user with such connections, with what to do.</returns>
+    public async Task<List<string>> DescribeAsync(TimeProvider time, CancellationToken stop) =>
+    [
+        .. await DescribeConnectionsAsync(time, stop).ConfigureAwait(false),
+        .. await DescribeEventsAsync(stop).ConfigureAwait(false),
+    ];
+
+    /// <summary>An event runs with the privileges of its definer. Disabling it or the scheduler would also keep it
+    /// disabled in the target, so the advice is another definer.</summary>
+    private async Task<IEnumerable<string>> DescribeEventsAsync(CancellationToken stop)
+    {
+        const string Enabled = "SELECT DEFINER,EVENT_SCHEMA,EVENT_NAME FROM information_schema.EVENTS "
+            + "WHERE STATUS='ENABLED' AND @@GLOBAL.event_scheduler='ON' ORDER BY 1,2,3";
+        List<string[]> events = await Connection.QueryAsync(Enabled, stop).ConfigureAwait(false);
+        List<string> sentences = [];
+        foreach (IGrouping<string, TableName> definer in
+            events.GroupBy(row => row[0], row => new TableName(row[1], row[2]), StringComparer.Ordinal))
+        {
+            int at = definer.Key.LastIndexOf('@');
+            (string user, string host) = at < 0 ? (definer.Key, "") : (definer.Key[..at], definer.Key[(at + 1)..]);
+            bool? isPrivileged = await IsPrivilegedAsync(user, host, stop).ConfigureAwait(false);
+            if (isPrivileged is true)
+            {
+                sentences.AddRange(definer.Select(one =>
+                    $"The event {one} can write to {name} through read_only, because its definer {definer.Key} can. "
+                    + $"Give it a definer without {string.Join(" and ", server.ReadOnlyOverrides)} that the target "
+                    + $"has too: ALTER DEFINER = <account> EVENT {one} ENABLE; Do not disable an event that is to run "
+                    + "in the target."));
+            }
+            else if (isPrivileged is null)
+            {
+                sentences.Add($"The event {definer.First()} may be able to write to {name} through read_only. To let "
+                    + $"the cutover read the privileges of its definer {definer.Key}, run there: "
+                    + await ReadGrantAsync(stop).ConfigureAwait(false));
+            }
+        }
+
+        return sentences.Take(MaxShown);
+    }
+
+    private async Task<string> ReadGrantAsync(CancellationToken stop)
+    {
+        List<string[]> own = await Connection.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
+        return $"GRANT SELECT ON mysql.* TO {Grants.AccountOf(own[0][0])};";
+    }
+
+    private async Task<List<string>> DescribeConnectionsAsync(TimeProvider time, CancellationToken stop)
     {
         List<(Session Session, bool IsCertain)> suspects = [];
         foreach (IGrouping<string, Session> user in (await ListAsync(stop).ConfigureAwait(false))
             .GroupBy(session => session.User, StringComparer.Ordinal))
         {
-            bool? isPrivileged = await IsPrivilegedAsync(user.Key, stop).ConfigureAwait(false);
+            bool? isPrivileged = await IsPrivilegedAsync(user.Key, host: null, stop).ConfigureAwait(false);
             if (isPrivileged is not false)
             {
                 suspects.AddRange(user.Select(session => (session, isPrivileged is true)));
@@ -51,23 +96,23 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string 
         await Task.Delay(Grace, time, stop).ConfigureAwait(false);
         HashSet<string> open =
             new((await ListAsync(stop).ConfigureAwait(false)).Select(session => session.Id), StringComparer.Ordinal);
-        List<string[]> own = await Connection.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
+        string grant = await ReadGrantAsync(stop).ConfigureAwait(false);
         return
         [
             .. suspects.Where(one => open.Contains(one.Session.Id))
                 .DistinctBy(one => one.Session.User, StringComparer.Ordinal).Take(MaxShown)
-                .Select(one => Describe(one.Session, one.IsCertain, Grants.AccountOf(own[0][0]))),
+                .Select(one => Describe(one.Session, one.IsCertain, grant)),
         ];
     }
 
-    private string Describe(Session session, bool isCertain, string account)
+    private string Describe(Session session, bool isCertain, string grant)
     {
         string who = $"The user {session.User} (connection {session.Id} from {session.Host})";
         return isCertain
             ? $"{who} can write to {name} through read_only. Disconnect it; or revoke "
                 + $"{string.Join(" and ", server.ReadOnlyOverrides)} from it and its roles, and let it reconnect."
             : $"{who} may be able to write to {name} through read_only. Disconnect it; or, to let the cutover "
-                + $"read its privileges, run there: GRANT SELECT ON mysql.* TO {account};";
+                + $"read its privileges, run there: {grant}";
     }
 
     // An application may share the task's account. A worker selects no database on a server that it only reads.
@@ -76,8 +121,11 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string 
         .Select(row => new Session(row[0], row[1], row[2], row[3]))
         .Where(one => !ownUsers.Contains(one.User, StringComparer.Ordinal) || (one.Database is not "" && !isWritten));
 
+    /// <param name="user">The name of the account.</param>
+    /// <param name="host">That of a definer, which is empty for a role of MariaDB; null for any.</param>
+    /// <param name="stop">Cancels the queries.</param>
     /// <returns>Null if the account may not read the grants.</returns>
-    private async Task<bool?> IsPrivilegedAsync(string user, CancellationToken stop)
+    private async Task<bool?> IsPrivilegedAsync(string user, string? host, CancellationToken stop)
     {
         List<string[]>? hosts = await Connection
             .TryQueryAsync($"SELECT Host FROM mysql.user WHERE User={Quoted.Text(user)}", stop).ConfigureAwait(false);
@@ -88,13 +136,16 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string 
                 : null;
         }
 
-        // A connection keeps the privileges of an account that was dropped.
+        // A connection keeps the privileges of an account that was dropped, but an event fails without its definer.
+        hosts.RemoveAll(row => host is not null && !host.Equals(row[0], StringComparison.OrdinalIgnoreCase));
         if (hosts is [])
         {
-            return true;
+            return host is null;
         }
 
-        List<string> grantees = hosts.ConvertAll(row => $"{Quoted.Write(user)}@{Quoted.Write(row[0])}");
+        List<string> grantees = host is ""
+            ? [Quoted.Write(user)]
+            : hosts.ConvertAll(row => $"{Quoted.Write(user)}@{Quoted.Write(row[0])}");
         if (Connection.Profile.IsMariaDb && Connection.Profile.Version >= new Version(10, 11))
         {
             grantees.Add("PUBLIC");

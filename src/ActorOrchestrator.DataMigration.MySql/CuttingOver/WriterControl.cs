@@ -68,7 +68,7 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
         return [.. sentences];
     }
 
-    /// <summary>The connections that can write after the servers are closed, as sentences.</summary>
+    /// <summary>The connections and events that can write after the servers are closed, as sentences.</summary>
     public async Task<ImmutableArray<string>> FindConnectedWritersAsync(CancellationToken stop)
     {
         List<string> sentences = [];

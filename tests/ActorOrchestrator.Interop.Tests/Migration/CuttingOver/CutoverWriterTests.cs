@@ -24,6 +24,8 @@ public sealed class CutoverWriterTests
         CREATE EVENT unused ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DISABLE DO DELETE FROM orders
         """;
 
+    private const string Keeper = "CREATE USER keeper; GRANT ALL ON shop.* TO keeper";
+    private const string TidyAsKeeper = $"{Keeper}; ALTER DEFINER = keeper EVENT shop.tidy ENABLE";
     private const string RunsEvents = "--event-scheduler=ON";
     private const string Orders = "SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders";
     private const string ReadOnly = "SELECT @@GLOBAL.read_only";
@@ -41,7 +43,7 @@ public sealed class CutoverWriterTests
         await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
         await replica.ReplicateAsync(primary);
         await replica.ExecuteAsync("SET GLOBAL read_only = ON");
-        await primary.ExecuteAsync(Schema);
+        await primary.ExecuteAsync($"{Schema}; {TidyAsKeeper}");
         await replica.CatchUpAsync(primary);
         await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(replica, target);
 
@@ -127,6 +129,25 @@ public sealed class CutoverWriterTests
     }
 
     [Fact]
+    public async Task An_event_that_can_write_through_read_only_refuses_the_cutover_until_it_has_another_definer()
+    {
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
+        await source.ExecuteAsync(Schema);
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
+        var cutover = new TaskCutover(migration.Client, "shop") { SetReadOnly = true };
+
+        MigrationException refused = await Assert.ThrowsAsync<MigrationException>(() => cutover.RunAsync());
+
+        Assert.Matches("^The event `shop`.`tidy` can write.*ALTER DEFINER", Assert.Single(refused.Details.SkipLast(1)));
+        Assert.Equal("0", await source.ScalarAsync(ReadOnly));
+        await source.ExecuteAsync(TidyAsKeeper);
+        await target.ExecuteAsync(Keeper);
+        await cutover.RunAsync();
+        Assert.Equal("tidy", await target.ScalarAsync(Enabled));
+    }
+
+    [Fact]
     public async Task A_source_that_was_closed_in_another_way_stays_writable_and_is_watched_afterwards()
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
@@ -165,7 +186,8 @@ public sealed class CutoverWriterTests
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
         await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb, RunsEvents);
-        await source.ExecuteAsync(Schema);
+        await source.ExecuteAsync($"{Schema}; {TidyAsKeeper}");
+        await target.ExecuteAsync(Keeper);
         CutoverReport report;
         await using (EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target))
         {

@@ -69,10 +69,12 @@ public sealed partial class RollbackTests
         await using LocalServer source = await Databases.StartAsync(kind);
         await using LocalServer target = await Databases.StartAsync(kind);
         await source.ExecuteAsync($"""
-            {Schema}; CREATE USER ao IDENTIFIED BY '{source.Password}'; SET GLOBAL read_only = ON;
+            {Schema}; CREATE USER keeper; ALTER DEFINER = keeper EVENT tidy ENABLE;
+            CREATE USER ao IDENTIFIED BY '{source.Password}'; SET GLOBAL read_only = ON;
             GRANT SELECT, LOCK TABLES, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO ao
             """);
-        await target.ExecuteAsync("CREATE DATABASE shop; CREATE TABLE shop.other (id INT PRIMARY KEY)");
+        await target.ExecuteAsync(
+            "CREATE USER keeper; CREATE DATABASE shop; CREATE TABLE shop.other (id INT PRIMARY KEY)");
         (string sourceFile, string taskFile) = EmbeddedMigration.FilesOf(source, target);
         await using EmbeddedMigration migration =
             await EmbeddedMigration.StartAsync((EmbeddedMigration.As("ao", sourceFile), taskFile), capacity: 2);
