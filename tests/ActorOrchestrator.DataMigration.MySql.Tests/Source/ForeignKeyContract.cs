@@ -33,6 +33,7 @@ public sealed class ForeignKeyContract(SourceServers servers)
     [InlineData("SET foreign_key_checks = 0; DELETE FROM p WHERE id = 1; INSERT c VALUES (7, 7)")]
     [InlineData("REPLACE p VALUES (1, 5); INSERT p VALUES (2, 0) ON DUPLICATE KEY UPDATE v = 1")]
     [InlineData("BEGIN; INSERT r VALUES (1, 1); DELETE FROM r; INSERT c VALUES (4, 1); DELETE FROM p LIMIT 1; COMMIT")]
+    [InlineData("DELETE p, c FROM p JOIN c ON c.p = p.id WHERE p.id = 1")]
     [InlineData("ALTER TABLE c DROP FOREIGN KEY c_ibfk_1; DELETE FROM p")]
     [InlineData("ALTER TABLE a DROP FOREIGN KEY up; ALTER TABLE a DROP INDEX up; DELETE FROM c")]
     [InlineData("INSERT alone VALUES (1, 1); ALTER TABLE alone ADD FOREIGN KEY (v) REFERENCES p (id) ON DELETE CASCADE;"

@@ -114,13 +114,18 @@ internal sealed class RowFitter(SubtaskConfig config, ValueFilter filter, bool g
 
             _shard = [.. shard.Select(column => JsonText.Of(column.Value))];
             IEnumerable<string> shardNames = shard.Select(column => column.Name);
+
+            // MySQL logs the child rows of DELETE parent, child FROM … behind their parent, whose cascade has already
+            // removed them from the target by then.
+            bool mayBeCascaded = row is { Values: null, ChecksKeys: true } && tie is not null
+                && schema.ForeignKeys.Any(key => key.OnDelete is "CASCADE");
             _kind = new RowKind(
                 table.Target,
                 new RowOrigin(config.Source, row.Table),
                 row.Key is null ? [] : [.. keyNames, .. shardNames],
                 row.Values is null ? [] : [.. names, .. _added.Select(at => all[at].Name), .. shardNames])
             {
-                MustExist = table.IsComplete,
+                MustExist = table.IsComplete && !mayBeCascaded,
                 IsVerified = row.IsVerified,
                 Definition = new TableDefinition(schema),
                 ChecksKeys = row.ChecksKeys,
