@@ -164,7 +164,7 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4035",
             "The task cannot be updated now.",
-            "It is not paused, its source is not served, or the change needs a restart.",
+            "It has neither been paused nor failed, its source is not served, or the change needs a restart.",
             "Pause it and retry; if the runner refuses the change, stop the task and start it again."),
         new(
             "AO-SCH-4036",

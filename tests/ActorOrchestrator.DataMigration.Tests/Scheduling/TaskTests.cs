@@ -159,6 +159,24 @@ public sealed class TaskTests
         Assert.Equal("AO-SCH-4025", bench.Ask(new UpdateSource(new SourceConfig("s1"))).Code);
     }
 
+    [Theory]
+    [InlineData(0, "")]
+    [InlineData(1, "AO-SCH-4035")]
+    public void A_task_that_has_failed_on_one_source_is_updated_without_a_pause(long retriesAt, string code)
+    {
+        var bench = new SchedulingBench();
+        bench.AddSources("s1", "s2");
+        bench.Start("w1", capacity: 2);
+        bench.StartTask("task1", "s1", "s2");
+        bench.Tester.Put(
+            bench.Keys.Reports, new ReportId("w1", new SubtaskId("s2", "task1")),
+            new ReportRecord("w1", 1, Stage.Paused) { Code = "AO-WRK-4245", RetriesAt = retriesAt });
+
+        TaskConfig wanted = SchedulingBench.Config("task1", "s1", "s2") with { MetaSchema = "other" };
+
+        Assert.Equal(code, bench.Ask(new UpdateTask(wanted)).Code);
+    }
+
     [Fact]
     public void When_copies_are_purged_can_change_while_they_are_read()
     {

@@ -35,7 +35,8 @@ internal sealed class TaskStart : ChangeVerb
     public static TaskStart New() => new("start", "Checks a task file, then creates and starts the task.", isNew: true);
 
     /// <summary>Another file.</summary>
-    public static TaskStart Update() => new("update", "Replaces the configuration of a paused task.", isNew: false);
+    public static TaskStart Update() =>
+        new("update", "Replaces the configuration of a paused or failed task.", isNew: false);
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)

@@ -79,7 +79,9 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return NotIn("AO-SCH-4034", config.Name, foreign);
         }
 
-        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id)).OfType<string>()];
+        // An error can ask for another file, which is for all sources. A worker gives each subtask a new runner for it.
+        bool hasFailed = sources.Any(id => HasFailed(new SubtaskId(id, config.Name)));
+        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id, hasFailed)).OfType<string>()];
         return reasons.IsEmpty
             ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config, SourceOf) }
             : new Ruling.Refuse(
@@ -152,7 +154,11 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         return Missing(sources, all) is { Length: > 0 } foreign ? NotIn(notIn, task, foreign) : null;
     }
 
-    private string? WhyNot(TaskConfig config, string id)
+    private bool HasFailed(SubtaskId id) => view.Source(id.Source)?.Bound is { } bound
+        && tick.Snapshot.ValueOf(tick.Keys.Reports, new ReportId(bound.Worker.Name, id))?.Health()
+            is HealthState.Failed;
+
+    private string? WhyNot(TaskConfig config, string id, bool hasFailed)
     {
         var subtask = new SubtaskId(id, config.Name);
         if (view.Source(id) is not { Bound: not null })
@@ -160,10 +166,10 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return $"No worker serves {id}.";
         }
 
-        if (tick.Snapshot.Get(tick.Keys.SubtaskStages, subtask) is Lookup<StageRecord>.Found
+        if (!hasFailed && tick.Snapshot.Get(tick.Keys.SubtaskStages, subtask) is Lookup<StageRecord>.Found
             { Value.Expect: Stage.Running })
         {
-            return $"It has not been paused on {id}. Pause it first, even if it has failed.";
+            return $"It has not been paused on {id}. Pause it first.";
         }
 
         SubtaskConfig proposed = BulkWork.Subtask(config, id, view);
