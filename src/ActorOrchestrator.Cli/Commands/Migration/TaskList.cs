@@ -26,7 +26,9 @@ internal sealed class TaskList : LookVerb
                 Values.Word(task.Record.Config.ShardMode),
                 task.Subtasks.Select(subtask => subtask.Config.Source).ToImmutableArray(),
                 task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory,
-                Values.Word(task.Health))),
+                task is { Health: HealthState.Normal or HealthState.Finished, Difference: not null }
+                    ? new StateWord("differs", Values.Word(task.Health))
+                    : Values.Word(task.Health))),
         ])
     {
         Note = picture.Tasks.IsEmpty ? "There are no tasks. Start one with `ao dm task start FILE`." : null,
