@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 using ActorOrchestrator.DataMigration.Workers.Running;
@@ -22,15 +23,21 @@ internal sealed class StoppedTaskRepair(
     public static bool IsStoppedByDamage(SubtaskView subtask) =>
         subtask.Stage is Stage.Paused && RowErrors.IsDamage(subtask.Code);
 
+    /// <summary>A trigger or a validator stops a task for rows that only a repair corrects. At any gap that a repair
+    /// does not close, the resumed task stops again.</summary>
+    public static bool Resumes(SubtaskView subtask) =>
+        IsStoppedByDamage(subtask) || subtask is { Stage: Stage.Paused, Code: TaskGaps.Code };
+
     /// <inheritdoc cref="RepairPermits.SkipsConflicts"/>
     public bool SkipsConflicts(TableName table) => _permits.SkipsConflicts(table);
 
-    /// <summary>Does nothing unless damage has stopped the task, or an earlier repair has not finished.</summary>
+    /// <summary>Does nothing unless damage or a gap has stopped the task, or an earlier repair has not finished.
+    /// </summary>
     /// <param name="chosen">The target tables to repair; empty for all.</param>
     /// <param name="stop">Cancels the repair.</param>
     public async Task BeginAsync(IReadOnlyList<TableName> chosen, CancellationToken stop)
     {
-        SubtaskView[] stopped = [.. task.View.Subtasks.Where(IsStoppedByDamage)];
+        SubtaskView[] stopped = [.. task.View.Subtasks.Where(Resumes)];
         if (!task.View.Subtasks.All(TaskGoals.IsLoaded)
             || (stopped is [] && (await _permits.SkippedAsync(stop).ConfigureAwait(false)).Count is 0))
         {

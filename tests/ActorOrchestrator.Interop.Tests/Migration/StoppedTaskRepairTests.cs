@@ -1,5 +1,6 @@
 using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.Interop.Tests.Migration.CuttingOver;
 
@@ -13,6 +14,50 @@ namespace ActorOrchestrator.Interop.Tests.Migration;
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class StoppedTaskRepairTests
 {
+    [Fact]
+    public async Task The_advice_for_a_trigger_in_the_target_can_be_followed_literally()
+    {
+        const string Rows = "SELECT GROUP_CONCAT(id, '=', v ORDER BY id) FROM shop.t";
+        const string Trigger = "CREATE TRIGGER shop.g BEFORE INSERT ON shop.t FOR EACH ROW SET NEW.v = NEW.v + 100";
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await source.ExecuteAsync("CREATE DATABASE shop; CREATE TABLE shop.t (id INT PRIMARY KEY, v INT)");
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
+        var verifier = new TaskVerifier(migration.Client, "shop") { Repair = true };
+
+        // The row stands for one that the task has written before it noticed the trigger.
+        await target.ExecuteAsync($"{Trigger}; INSERT shop.t VALUES (1, 1)");
+        await source.ExecuteAsync("SET sql_log_bin = 0; INSERT shop.t VALUES (1, 1)");
+        await StopAtAsync(2);
+        await target.ExecuteAsync("DROP TRIGGER shop.g");
+        Assert.True((await verifier.RunAsync()).IsEqual);
+        Assert.Equal("1=1,2=2", await target.ScalarAsync(Rows));
+
+        // A new runner looks for triggers at once.
+        await migration.SendAsync(new MigrationCommand.SetTaskStage("shop", Stage.Paused));
+        await migration.Client.WaitAsync("shop", TaskGoal.Paused);
+        await target.ExecuteAsync(Trigger);
+        await migration.SendAsync(new MigrationCommand.SetTaskStage("shop", Stage.Running));
+        await StopAtAsync(3);
+        string file = $"{EmbeddedMigration.FilesOf(source, target).Task}\naccept: {{ shop.t: [target-triggers] }}";
+        await migration.SendAsync(new MigrationCommand.UpdateTask(TaskFile.Read(file, "task").Value!));
+        await migration.SendAsync(new MigrationCommand.SetTaskStage("shop", Stage.Running));
+        await RealTime.Eventually(async () => Assert.Equal("1=1,2=2,3=103", await target.ScalarAsync(Rows)));
+
+        await RealTime.Eventually(
+            async () => Assert.True((await new TaskVerifier(migration.Client, "shop").RunAsync()).HasDifferences));
+        await using ToolProcess ao = migration.StartAo("task list");
+        await ao.EndAsync("the list of tasks");
+        Assert.Contains("differs", ao.Output, StringComparison.Ordinal);
+
+        async Task StopAtAsync(int id)
+        {
+            await source.ExecuteAsync($"INSERT shop.t VALUES ({id}, {id})");
+            await RealTime.Eventually(async () => Assert.Equal(
+                "AO-WRK-4245", (await migration.Client.ReadAsync(default)).RequireTask("shop").Subtasks[0].Code));
+        }
+    }
+
     [Fact]
     public async Task A_repair_resumes_a_failed_task_unless_source_rows_really_collide()
     {

@@ -60,7 +60,7 @@ internal sealed class TaskVerify : MigrationVerb
                 {
                     Sentence = $"To do: rows of task {name} that differ in the target are overwritten, and "
                         + "those that no source has are deleted. --dry-run shows them."
-                        + (task.View.Subtasks.Any(StoppedTaskRepair.IsStoppedByDamage) ? " The task is resumed." : ""),
+                        + (task.View.Subtasks.Any(StoppedTaskRepair.Resumes) ? " The task is resumed." : ""),
                 },
                 stop);
         }

@@ -106,7 +106,7 @@ internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
             tables,
             TaskGaps.UnloggedChanges,
             $"The validator has found rows of {AddedTables.List(tables)} that differ in the target. To correct them, "
-            + "run ao task verify <task> --repair, and resume the task.");
+            + "run ao task verify <task> --repair, which also resumes the task.");
     }
 
     private KeyValuePair<TableName, SyncTable>[] ConvertedOf(SyncState state)

@@ -28,10 +28,15 @@ internal sealed class TriggerGuard(IServerTarget target, RunnerSetting setting)
             await target.FindTriggersAsync(sources.Select(same => same.Key), stop).ConfigureAwait(false);
         if (triggers is [var first, ..])
         {
+            // A repair needs the whole copy.
+            string repair = state.Unit is SyncUnit.Sync
+                ? "ao task verify <task> --repair, which resumes the task and corrects"
+                : "ao task resume <task> --wait, ao task wait <task> and ao task verify <task> --repair, which "
+                    + "corrects";
             throw _gaps.Stop(
                 triggers.SelectMany(trigger => sources[trigger.Table]).Distinct(),
                 TaskGaps.TargetTriggers,
-                $"{first.Problem} If it may have fired, run ao task verify <task> --repair.");
+                $"{first.Problem} Then run {repair} what the trigger has changed.");
         }
 
         _checkedAt = setting.Time.GetTimestamp();
