@@ -85,7 +85,8 @@ internal static class TargetCatalogue
             "AO-TGT-4720",
             "The target refuses a DDL.",
             "Its rows do not fit the change, or the server lacks a feature of the source.",
-            "Make the change by hand and resume, or run ao dm statement replace <task> -s <source>."),
+            "If the rows do not fit, copy the table again with ao task copy. Otherwise make the change by hand and "
+            + "resume, or run ao dm statement replace <task> -s <source>."),
         new(
             "AO-TGT-4721",
             "The target lacks a collation.",

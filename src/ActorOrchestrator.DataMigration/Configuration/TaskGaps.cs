@@ -44,7 +44,9 @@ internal sealed class TaskGaps(SubtaskConfig config)
     /// <param name="kind">Of the gap.</param>
     /// <param name="problem">Sentences that say what differs, and how to repair it.</param>
     /// <param name="differing">The table that <c>auto-recopy</c> can repair; null for none.</param>
-    public RunnerException Stop(IEnumerable<TableName> tables, string kind, string problem, TableName? differing = null)
+    /// <param name="statement">See <see cref="RunnerException.Statement"/>.</param>
+    public RunnerException Stop(
+        IEnumerable<TableName> tables, string kind, string problem, TableName? differing = null, string statement = "")
     {
         string line = LineWith(tables.Select(name => (name, kind)));
         return new RunnerException(
@@ -53,6 +55,7 @@ internal sealed class TaskGaps(SubtaskConfig config)
             + "resume <task>.")
         {
             Differing = differing,
+            Statement = statement,
         };
     }
 }

@@ -21,6 +21,9 @@ public sealed class RunnerException(string code, string message, bool isPassing 
     /// </summary>
     public string Statement { get; init; } = "";
 
+    /// <summary>The beginning of <see cref="Reason"/>, up to its advice; null if that is not set apart.</summary>
+    internal string? Fact { get; init; }
+
     /// <summary>The table whose schema it lacks; null if that is not the problem.</summary>
     internal TableName? Unknown { get; init; }
 

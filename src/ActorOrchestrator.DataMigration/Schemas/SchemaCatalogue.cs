@@ -27,7 +27,8 @@ internal static class SchemaCatalogue
             "Run ao dm statement skip <task> -s <source>, or replace the statement with itself to execute it."),
         new("AO-DDL-5203", "A statement is not supported.",
             "The source's log has a DDL of a kind that is not migrated.",
-            "Skip or replace it: ao dm statement replace <task> -s <source>."),
+            "If it has changed rows, copy its tables again with ao task copy. Otherwise skip or replace it: ao dm "
+            + "statement replace <task> -s <source>."),
         new("AO-DDL-5204", "A statement cannot be read.",
             "It is not SQL, or it is in an unknown SQL dialect.",
             "Check the position that the message names; replace it: ao dm statement replace <task> -s <source>."),

@@ -13,10 +13,12 @@ public sealed class AutoRecopyContract(SourceServers servers)
     private const string AddId = "ALTER TABLE t ADD id INT AUTO_INCREMENT UNIQUE";
     private const string Tables = "CREATE TABLE t (k INT PRIMARY KEY, n INT); INSERT t VALUES (5, 0), (6, 0), (7, 300)";
 
+    private const string Exchange = "CREATE TABLE x LIKE t; INSERT x VALUES (1, 1);"
+        + "ALTER TABLE t PARTITION BY HASH (k) (PARTITION p); ALTER TABLE t EXCHANGE PARTITION p WITH TABLE x";
+
     [Theory]
     [InlineData(AddId, "AO-DDL-5154")]
-    [InlineData("CREATE TABLE x LIKE t; INSERT x VALUES (1, 1); ALTER TABLE t PARTITION BY HASH (k) (PARTITION p);"
-        + "ALTER TABLE t EXCHANGE PARTITION p WITH TABLE x", "AO-DDL-5203")]
+    [InlineData(Exchange, "AO-DDL-5203")]
 #if !MYSQL
     [InlineData("ALTER TABLE t ADD u CHAR(36) DEFAULT (UUID())", "AO-DDL-5154")]
     [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (n)", "AO-TGT-4720")]
@@ -32,6 +34,43 @@ public sealed class AutoRecopyContract(SourceServers servers)
 
         subtask.Config = subtask.Config with { OwnSettings = new() { AutoRecopy = true } };
         await subtask.AssertEqualAsync();
+    }
+
+    [Theory]
+    [InlineData(Exchange, "AO-DDL-5203", "t x", true)]
+    [InlineData(Exchange, "AO-DDL-5203", "t x", false)]
+#if !MYSQL
+    [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (n)", "AO-TGT-4720", "t", true)]
+    [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (n)", "AO-TGT-4720", "t", false)]
+#endif
+    [InlineData("CREATE TABLE _t_gho LIKE t; ALTER TABLE _t_gho ADD UNIQUE (n); INSERT IGNORE _t_gho SELECT * FROM t;"
+        + "RENAME TABLE t TO _t_del, _t_gho TO t", "AO-TGT-4720", "t", true)]
+    public async Task A_skipped_statement_that_has_changed_rows_stops_the_task_until_a_copy_or_the_file_accepts_it(
+        string sql, string code, string tables, bool copies)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        subtask.Config = subtask.Config with { OwnSettings = new() { OnlineDdl = true } };
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync($"{sql}; INSERT t VALUES (9, 9)");
+        TableName[] names = [.. tables.Split(' ').Select(table => new TableName(subtask.Name, table))];
+        string repair = $"To repair that, run ao task copy {subtask.Name} "
+            + $"{string.Join(' ', names.Select(name => $"{name.Schema}.{name.Table}"))}.";
+
+        subtask.Replaced = subtask.Replaced.Add((await subtask.FailsAsync(code, repair)).Statement, "");
+
+        await subtask.FailsAsync("AO-WRK-4245", repair);
+        if (copies)
+        {
+            subtask.CopyOrder = new CopyOrder([.. names], 7);
+            await subtask.AssertEqualAsync();
+            await subtask.AssertEqualAsync("SELECT INDEX_NAME FROM information_schema.STATISTICS "
+                + "WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 't' ORDER BY 1");
+        }
+        else
+        {
+            await subtask.AcceptAsync("unlogged-changes", "The skipped statement");
+            await subtask.AssertEqualAsync("SELECT * FROM t WHERE k = 9");
+        }
     }
 
     [Fact]

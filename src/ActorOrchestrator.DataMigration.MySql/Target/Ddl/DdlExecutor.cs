@@ -123,18 +123,20 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             + $"sql_mode={server.ModeOf(modes, step.Session?.TruncatesFractions)}";
     }
 
-    private static RunnerException Refused(string code, DdlStep step, string sql, string why, Exception? cause) => new(
-        code,
-        step.Statement is ""
-            ? $"The target cannot execute {ServerErrors.Quote(sql)}: {ServerErrors.Quote(why)}. Create or alter the "
-                + $"table there by hand, {ServerErrors.Resume}"
-            : $"The target cannot execute {ServerErrors.Quote(sql)} at {step.Position}: {ServerErrors.Quote(why)}. "
-                + "Replace the statement with ao dm statement replace <task> -s <source>, or make the change on the "
-                + $"target by hand, {ServerErrors.Resume}",
-        cause: cause)
+    private static RunnerException Refused(string code, DdlStep step, string sql, string why, Exception? cause)
     {
-        Statement = step.Statement,
-    };
+        string place = step.Statement is "" ? "" : $" at {step.Position}";
+        string fact = $"The target cannot execute {ServerErrors.Quote(sql)}{place}: {ServerErrors.Quote(why)}.";
+        string advice = step.Statement is ""
+            ? "Create or alter the table there by hand"
+            : "Replace the statement with ao dm statement replace <task> -s <source>, or make the change on the target "
+                + "by hand";
+        return new RunnerException(code, $"{fact} {advice}, {ServerErrors.Resume}", cause: cause)
+        {
+            Statement = step.Statement,
+            Fact = fact,
+        };
+    }
 
     /// <summary>The same whenever the statement is read, also from another server after a failover.</summary>
     private string IdOf(DdlStep step)

@@ -22,14 +22,12 @@ internal sealed class LoggedDdl(WrittenDdl written, LogPosition position)
     public bool ChangesUnloggedRows => IsUnreadable && _flaw!.ChangesUnloggedRows;
 
     /// <summary>An error that an operator ends by replacing or skipping a statement.</summary>
-    public static RunnerException Refused(string code, string reason, string position, Exception? cause = null) => new(
-        code,
-        $"{reason} Position {position}. Replace or skip the statement: "
-        + "ao dm statement replace|skip <task> -s <source>.",
-        cause: cause)
+    public static RunnerException Refused(string code, string reason, string position, Exception? cause = null)
     {
-        Statement = position,
-    };
+        string fact = $"{reason} Position {position}.";
+        string advice = "Replace or skip the statement: ao dm statement replace|skip <task> -s <source>.";
+        return new RunnerException(code, $"{fact} {advice}", cause: cause) { Statement = position, Fact = fact };
+    }
 
     /// <summary>Does something with statements, and says where they are if they are wrong.</summary>
     public static T At<T>(LogPosition position, Func<T> work)

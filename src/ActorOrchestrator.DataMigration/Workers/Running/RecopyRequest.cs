@@ -10,10 +10,25 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// <remarks>It is not stored: after a crash, the next runner meets the same failure.</remarks>
 internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failure, ImmutableArray<TableName> tables)
 {
+    /// <summary>The command that copies some source tables again.</summary>
+    public static string CommandFor(SubtaskConfig config, SyncState state, IEnumerable<TableName> tables)
+    {
+        IEnumerable<string> targets = tables.Select(name => state.Tables[name].Target).Distinct()
+            .Select(target => ShellWord.Of(target));
+        return $"ao task copy {ShellWord.Of(config.Task)} {string.Join(' ', targets)}";
+    }
+
     /// <summary>The failure's message while <c>auto-recopy</c> is off.</summary>
     public string Explain(SyncState state)
     {
         string reason = setting.Config.HasMembership ? WithCommand(state.Tables[tables[0]].Target) : failure.Reason;
+        if (failure.Fact is { } fact)
+        {
+            // Only the copy leads to equal rows, so it comes before the other ways past the statement.
+            reason = $"{fact} To repair that, run {CommandFor(setting.Config, state, tables)}. Otherwise:"
+                + failure.Reason[fact.Length..];
+        }
+
         return $"{reason} With auto-recopy: true in the task file, the task copies {AddedTables.List(tables)} again by "
             + "itself, as ao task copy does.";
     }

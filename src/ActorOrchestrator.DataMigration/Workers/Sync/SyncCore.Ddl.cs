@@ -88,6 +88,11 @@ internal sealed partial class SyncCore
     {
         string position = $"{ddl.End}";
         Sifted sifted = Sieve.Sift(after, ddl, replaced.At(ddl.End));
+        if (replaced.At(ddl.End) is "" && !SkipRules.Allow(config, state, sifted))
+        {
+            sifted = Sieve.Sift(after, ddl, replacement: null);
+        }
+
         if (config.HasMembership && Parks.TryHoldBefore(sifted.State, ddl, sifted.Parts) is { } held)
         {
             return new SyncStep(held);

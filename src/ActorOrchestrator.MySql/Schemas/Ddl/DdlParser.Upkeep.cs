@@ -54,8 +54,7 @@ internal sealed partial class DdlParser
     /// <summary>Rows go, and no event says which.</summary>
     public static DdlException Unlogged(string what) => new(
         "AO-DDL-5203",
-        $"{what} changes rows without logging them, and cannot be repeated here. Make the same change in the target "
-        + "if you need it there.")
+        $"{what} changes rows without logging them, and cannot be repeated here.")
     {
         ChangesUnloggedRows = true,
     };

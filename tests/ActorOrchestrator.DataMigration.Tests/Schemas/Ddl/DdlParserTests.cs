@@ -125,8 +125,7 @@ public sealed class DdlParserTests
     [InlineData("ALTER TABLE t ADD c MONEY",
         "AO-DDL-5203  The type MONEY is not supported (character 21 of the statement).")]
     [InlineData("ALTER TABLE t DROP PARTITION p",
-        "AO-DDL-5203  DROP PARTITION changes rows without logging them, and cannot be repeated here. Make the same "
-        + "change in the target if you need it there.")]
+        "AO-DDL-5203  DROP PARTITION changes rows without logging them, and cannot be repeated here.")]
     [InlineData("CREATE TABLE t (a INT) AS SELECT 1",
         "AO-DDL-5203  CREATE TABLE with AS is not supported (character 24 of the statement).")]
     [InlineData("ALTER TABLE t ENABLE ALL",

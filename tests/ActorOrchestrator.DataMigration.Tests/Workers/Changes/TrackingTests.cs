@@ -76,6 +76,19 @@ public sealed class TrackingTests
     }
 
     [Fact]
+    public void A_shards_truncated_partition_is_skipped_only_if_the_file_keeps_its_rows()
+    {
+        var log = new ServerLog(ShardMode.Pessimistic);
+        log.Replace(log.Stop("alter table t1 truncate partition p0"), "");
+        Assert.Equal("AO-WRK-4245", log.Stop().Code);
+
+        log.Config = log.Config with { OwnSettings = log.Config.Settings with { FollowShards = false } };
+        log.Run();
+
+        Assert.Empty(log.Steps);
+    }
+
+    [Fact]
     public void A_table_that_an_earlier_version_has_parked_agrees_with_one_that_has_details()
     {
         var log = new ServerLog(ShardMode.Pessimistic);
