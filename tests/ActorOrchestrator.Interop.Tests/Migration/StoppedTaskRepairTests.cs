@@ -59,6 +59,26 @@ public sealed class StoppedTaskRepairTests
     }
 
     [Fact]
+    public async Task A_repair_corrects_what_a_validator_has_found_although_the_stopped_task_is_behind()
+    {
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await source.ExecuteAsync("CREATE DATABASE shop; CREATE TABLE shop.t (id INT PRIMARY KEY, v INT)");
+        (string sourceFile, string taskFile) = EmbeddedMigration.FilesOf(source, target);
+        taskFile = taskFile.Replace("list: shop }", "list: shop, validator-config-name: v }", StringComparison.Ordinal)
+            + "\nvalidators: { v: { mode: full } }";
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync((sourceFile, taskFile));
+        await source.ExecuteAsync("INSERT shop.t VALUES (1, 0); SET sql_log_bin = 0; UPDATE shop.t SET v = 1");
+        await RealTime.Eventually(async () => Assert.Equal(
+            "AO-WRK-4245", (await migration.Client.ReadAsync(default)).RequireTask("shop").Subtasks[0].Code));
+        await source.ExecuteAsync("INSERT shop.t VALUES (2, 2)");
+
+        Assert.True((await new TaskVerifier(migration.Client, "shop") { Repair = true }.RunAsync()).IsEqual);
+
+        Assert.Equal("1,2", await target.ScalarAsync("SELECT GROUP_CONCAT(v ORDER BY id) FROM shop.t"));
+    }
+
+    [Fact]
     public async Task A_repair_resumes_a_failed_task_unless_source_rows_really_collide()
     {
         const string Rows = "SELECT GROUP_CONCAT(id, '=', v ORDER BY id) FROM shop.t";

@@ -170,7 +170,7 @@ public sealed class CutoverWriterTests
     public async Task A_source_that_is_also_the_target_stays_writable_for_the_task()
     {
         await using LocalServer server = await Databases.StartAsync(ServerKind.MySql);
-        await server.ExecuteAsync(Schema);
+        await server.ExecuteAsync($"{Schema}; {TidyAsKeeper}");
         (string source, string task) = EmbeddedMigration.FilesOf(server, server);
         task = task.Replace("list: shop }", "list: shop, route-rules: [r] }", StringComparison.Ordinal)
             + "\nroutes: { r: { schema-pattern: shop, target-schema: moved } }";
