@@ -134,7 +134,7 @@ internal sealed class GapHistory(LocalServer server, Rig rig, int seed)
 
     private bool HasPassed(FeedView feed, int mark) => feed is { State: FeedState.Normal, Snapshot: null }
         && rig.Consumer.Changes.Any(change => change.Table.Name is "mark" && change.Ts <= feed.CheckpointTs
-            && Consumer.Text(change.Row!).Equals($"{mark}", StringComparison.Ordinal));
+            && change.Row is { } row && Consumer.Text(row).Equals($"{mark}", StringComparison.Ordinal));
 
     /// <summary>Does one of the two things that the error advises.</summary>
     private async Task OperateAsync(string reason)
