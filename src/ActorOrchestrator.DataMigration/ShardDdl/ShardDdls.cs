@@ -45,8 +45,14 @@ internal static class ShardDdls
     /// <summary>Whether another shard has the result of statements, and so will never reach them.</summary>
     public static bool AreNeedlessIn(TableSchema other, IEnumerable<string> ddls, TableSchema before)
     {
+        AlterTable?[] parts = [.. ddls.Select(Read)];
+
+        // A shard that has redefined an index still has its name, so only the new definition tells.
+        bool IsRedefined(AlterTable? part) => part is DropIndex drop
+            && parts.OfType<AddIndex>()
+                .Any(add => drop.Index.Equals(add.Index.Name, StringComparison.OrdinalIgnoreCase));
         AlterTable?[] changes =
-            [.. ddls.Select(Read).Where(part => !IsIdle(part, before) && part is not ForeignKeyChange)];
+            [.. parts.Where(part => !IsIdle(part, before) && part is not ForeignKeyChange && !IsRedefined(part))];
         return changes is not []
             && Array.TrueForAll(changes, part => part?.Try(other).Effect is DdlEffect.AlreadyApplied);
     }

@@ -25,4 +25,17 @@ public sealed class ShardVersionTests
         Assert.False(old.HasPassed(old, [Add], mode));
         Assert.False(old.HasPassed(created, ["ALTER TABLE `db`.`t` ADD COLUMN `e` INT NOT NULL"], mode));
     }
+
+    [Fact]
+    public void A_shard_that_began_with_a_redefined_key_is_past_the_statement_that_redefines_it()
+    {
+        string[] ddls = ["ALTER TABLE `db`.`t` DROP INDEX `k`", "ALTER TABLE `db`.`t` ADD UNIQUE KEY `k` (`b`)"];
+        static ShardVersion With(string key) =>
+            new(TableSchema.Parse($"CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, {key})"), new DdlTrail(null));
+        bool HasPassed(string key) => With(key).HasPassed(With("KEY k (a)"), [.. ddls], ShardMode.Pessimistic);
+
+        Assert.True(HasPassed("UNIQUE KEY k (b)"));
+        Assert.False(HasPassed("KEY k (a)"));
+        Assert.False(HasPassed("KEY k (b)"));
+    }
 }
