@@ -53,8 +53,12 @@ internal static class ShardDdls
                 .Any(add => drop.Index.Equals(add.Index.Name, StringComparison.OrdinalIgnoreCase));
         AlterTable?[] changes =
             [.. parts.Where(part => !IsIdle(part, before) && part is not ForeignKeyChange && !IsRedefined(part))];
-        return changes is not []
-            && Array.TrueForAll(changes, part => part?.Try(other).Effect is DdlEffect.AlreadyApplied);
+
+        // One that has the name of a new index has redefined it since. Only a unique key could refuse its rows.
+        bool IsSuperseded(AlterTable? part) => part is AddIndex { Index: { IsUnique: false, Name: var name } }
+            && before.Index(name) is null && other.Index(name) is not null;
+        return changes is not [] && Array.TrueForAll(
+            changes, part => IsSuperseded(part) || part?.Try(other).Effect is DdlEffect.AlreadyApplied);
     }
 
     /// <summary>Whether another shard has the name that the statements give a column.</summary>

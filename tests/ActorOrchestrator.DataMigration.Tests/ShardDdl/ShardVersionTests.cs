@@ -30,12 +30,24 @@ public sealed class ShardVersionTests
     public void A_shard_that_began_with_a_redefined_key_is_past_the_statement_that_redefines_it()
     {
         string[] ddls = ["ALTER TABLE `db`.`t` DROP INDEX `k`", "ALTER TABLE `db`.`t` ADD UNIQUE KEY `k` (`b`)"];
-        static ShardVersion With(string key) =>
-            new(TableSchema.Parse($"CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, {key})"), new DdlTrail(null));
         bool HasPassed(string key) => With(key).HasPassed(With("KEY k (a)"), [.. ddls], ShardMode.Pessimistic);
 
         Assert.True(HasPassed("UNIQUE KEY k (b)"));
         Assert.False(HasPassed("KEY k (a)"));
         Assert.False(HasPassed("KEY k (b)"));
     }
+
+    [Theory]
+    [InlineData("KEY", true)]
+    [InlineData("UNIQUE KEY", false)]
+    public void A_shard_that_has_the_name_of_a_new_key_is_past_it_unless_the_key_could_refuse_its_rows(
+        string kind, bool isPast)
+    {
+        string ddl = $"ALTER TABLE `db`.`t` ADD {kind} `k` (`a`)";
+
+        Assert.Equal(isPast, With("UNIQUE KEY k (b)").HasPassed(With("KEY o (id)"), [ddl], ShardMode.Pessimistic));
+    }
+
+    private static ShardVersion With(string key) =>
+        new(TableSchema.Parse($"CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, {key})"), new DdlTrail(null));
 }
