@@ -1,6 +1,6 @@
 using ActorOrchestrator.Etcd.Auth;
 using ActorOrchestrator.Etcd.Channels;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Etcd.Electing;
 using ActorOrchestrator.Etcd.Kv;
 using ActorOrchestrator.Etcd.Leasing;
@@ -9,7 +9,7 @@ using ActorOrchestrator.Etcd.Watching;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>A client of etcd v3 over HTTP/2.</summary>
+/// <summary>A client of etcd v3.</summary>
 public sealed class EtcdClient : IEtcdClient
 {
     private readonly Calls _calls;
@@ -22,10 +22,10 @@ public sealed class EtcdClient : IEtcdClient
     /// <param name="options">Read now; changing them later has no effect.</param>
     /// <exception cref="EtcdOptionsException">The options are invalid; the message lists all errors.</exception>
     public EtcdClient(EtcdClientOptions options)
-        : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!)
+        : this(options, Checked(options) ? new NetworkTransport(options) : null!)
     {
-        Certificates = new CertificateProbe(H2TransportOptions.From(options));
-        Sizes = new SizeProbe(H2TransportOptions.From(options));
+        Certificates = new CertificateProbe(NetworkOptions.From(options));
+        Sizes = new SizeProbe(NetworkOptions.From(options));
     }
 
     /// <summary>Creates a client that uses the given transport.</summary>

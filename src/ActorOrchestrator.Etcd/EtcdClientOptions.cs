@@ -24,7 +24,7 @@ public sealed class EtcdClientOptions
     public TimeSpan KeepAliveInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long to wait for a response after a ping before closing the connection.</summary>
-    /// <value>The default is 5 seconds; 100 milliseconds to 1 hour.</value>
+    /// <value>The default is 5 seconds; 100 milliseconds to 1 hour. Less than 1 second counts as 1 second.</value>
     public TimeSpan KeepAliveTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Whether idle connections are pinged too.</summary>

@@ -38,11 +38,23 @@ internal static class Limits
     /// <summary>Finished call objects that are kept for the next calls, for each method.</summary>
     public const int PooledCalls = 256;
 
-    /// <summary>Of a body that is no gRPC, in the message of an error.</summary>
+    /// <summary>With more, those without a call are closed.</summary>
+    public const int Channels = 256;
+
+    /// <summary>Messages of a stream that wait to be sent: one for each watch of a large client.</summary>
+    public const int WaitingMessages = 65_536;
+
+    /// <summary>Bytes that a slow reader may be behind before its stream is not read any further.</summary>
+    public const int UnreadBytes = 1 << 20;
+
+    /// <summary>Of a greeting that is not HTTP/2, in the message of an error.</summary>
     public const int QuotedBytes = 128;
 
     /// <summary>Blobs of a snapshot that wait for their reader, in bytes.</summary>
     public const int SnapshotBuffer = 1024 * 1024;
+
+    /// <summary>gRPC's deadline comes this much after the client's own, which has the better message.</summary>
+    public static readonly TimeSpan DeadlineGrace = TimeSpan.FromMilliseconds(50);
 
     /// <summary>First wait before a call is repeated; it doubles.</summary>
     public static readonly TimeSpan RetryFirst = TimeSpan.FromMilliseconds(25);

@@ -1,13 +1,13 @@
 using System.Collections.Frozen;
 using ActorOrchestrator.DotnetEtcd.Invoking;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using Grpc.Core;
 using CallOptions = Grpc.Core.CallOptions;
 
 namespace ActorOrchestrator.DotnetEtcd;
 
-/// <summary>Lets dotnet-etcd, or any generated client of etcd, use a transport of ActorOrchestrator: its own HTTP/2
-/// connection, or an embedded server without a socket.</summary>
+/// <summary>Lets dotnet-etcd, or any generated client of etcd, use a transport of ActorOrchestrator: its connection to
+/// an endpoint, or an embedded server without a socket.</summary>
 /// <remarks>It talks to one endpoint, and never repeats a call. Of the headers it passes on the auth token and
 /// <c>hasleader</c>; answers have none. Failures are <see cref="RpcException"/>. Thread-safe.</remarks>
 /// <example><code>using var etcd = new dotnet_etcd.EtcdClient(new EtcdCallInvoker(server.OpenTransport()));</code>
@@ -41,7 +41,7 @@ public sealed class EtcdCallInvoker : CallInvoker, IAsyncDisposable
         var options = new EtcdClientOptions { Endpoints = { server } };
         configure?.Invoke(options);
         EtcdClientOptionsValidator.ThrowIfWrong(options);
-        return new EtcdCallInvoker(new H2Transport(H2TransportOptions.From(options)), server);
+        return new EtcdCallInvoker(new NetworkTransport(options), server);
     }
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorOrchestrator.Etcd.Auth;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Etcd.Diagnostics;
 using Google.Protobuf;
 using Microsoft.Extensions.Logging;
@@ -34,11 +35,16 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
         bool isCertified = options is { Password: null, Tls.CertificateFile: not null };
         Tokens = new TokenSource(this, isCertified ? null : options.User, options.Password);
         Instruments = new Instruments(EndpointStatuses);
+        Gateway = transport is NetworkTransport
+            ? new GatewayClient(NetworkOptions.From(options), () => Tokens.TryGet(out string? token) ? token : null)
+            : null;
     }
 
     public EtcdClientOptions Options { get; }
 
     public IEtcdTransport Transport { get; }
+
+    public GatewayClient? Gateway { get; }
 
     public DeadlineWheel Wheel { get; }
 

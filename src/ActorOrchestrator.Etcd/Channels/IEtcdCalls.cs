@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd.Channels.Network;
 using Google.Protobuf;
 using Microsoft.Extensions.Logging;
 
@@ -25,6 +26,9 @@ internal interface IEtcdCalls
 
     /// <summary>All endpoints that may be called now.</summary>
     IReadOnlyList<EtcdEndpoint> Endpoints => [];
+
+    /// <summary>Null if the transport is not the client's own, so that nothing is known of its connections.</summary>
+    GatewayClient? Gateway => null;
 
     /// <summary>Tells that an endpoint does not answer on a stream that is open there: the next goes
     /// elsewhere.</summary>

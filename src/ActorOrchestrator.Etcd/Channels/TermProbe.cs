@@ -48,15 +48,25 @@ internal sealed class TermProbe(Calls calls)
         }
     }
 
-    // Unlike the status, the list of members is told to every login.
     private async Task AskAsync(EtcdEndpoint endpoint)
     {
         try
         {
             var options = new CallOptions { Endpoint = endpoint, Repeat = RepeatRule.Never, IsProbe = true };
-            MemberListResponse answer = await calls
-                .UnaryAsync(EtcdMethods.MemberList, new MemberListRequest(), options, CancellationToken.None)
-                .ConfigureAwait(false);
+            IEtcdResponse answer;
+            try
+            {
+                answer = await calls.UnaryAsync(EtcdMethods.MemberList, new(), options, CancellationToken.None)
+                    .ConfigureAwait(false);
+            }
+            catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
+            {
+                // etcd 3.5.28 and 3.6.9 list the members only to root. An empty transaction needs no permission. It
+                // is not the first choice, because it counts as an ambiguous write if it gets no answer.
+                answer = await calls.UnaryAsync(EtcdMethods.Txn, new(), options, CancellationToken.None)
+                    .ConfigureAwait(false);
+            }
+
             _terms[endpoint] = answer.Header?.RaftTerm ?? 0;
         }
         catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)

@@ -67,15 +67,13 @@ public interface IEtcdLock
     /// <remarks>An implementation that does not override this takes the lock without the value.</remarks>
     /// <inheritdoc cref="LockAsync(string, EtcdSession, CancellationToken)" path="/exception"/>
     Task<HeldLock> LockAsync(
-        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken) =>
-        LockAsync(name, session, cancellationToken);
+        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken);
 
     /// <summary>Takes the lock if it is free, and stores a value in its key, such as the holder's name.</summary>
     /// <remarks>An implementation that does not override this takes the lock without the value.</remarks>
     /// <inheritdoc cref="TryLockAsync(string, EtcdSession, CancellationToken)" path="/returns|/exception"/>
     Task<TryLockResult> TryLockAsync(
-        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken) =>
-        TryLockAsync(name, session, cancellationToken);
+        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken);
 }
 
 /// <summary>Whether a lock was taken at once.</summary>

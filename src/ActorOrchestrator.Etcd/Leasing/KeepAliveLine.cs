@@ -95,7 +95,7 @@ internal sealed class KeepAliveLine(KeepAliveStream owner) : IDisposable
 
     private KeepAliveCall AddCall(TimeSpan now)
     {
-        // Further streams use the token of the first, because a login would need the thread pool.
+        // Further streams use the token of the first, so that they need no login.
         var options = new CallOptions
         {
             RequireLeader = true,

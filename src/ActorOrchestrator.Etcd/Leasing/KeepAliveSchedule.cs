@@ -20,7 +20,7 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
 
     public LeaseClock Clock { get; private set; } = clock;
 
-    /// <summary>Whether there are other endpoints to ask when an answer is overdue.</summary>
+    /// <summary>Whether there are other endpoints, or a gateway, to ask when an answer is overdue.</summary>
     public bool HasAlternatives { get; init; }
 
     /// <summary>After how long an answer is overdue.</summary>
@@ -32,6 +32,9 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
     /// <summary>The longest time by which a step was taken too late since the last answer, if that has cost a whole
     /// renewal. It is the process that stood still then, not the server.</summary>
     public TimeSpan? Stall { get; private set; }
+
+    /// <summary>Whether a renewal is due and has no answer yet.</summary>
+    public bool IsAsked => _askedAt is not null;
 
     /// <summary>Whether a request waits for a stream that takes it.</summary>
     public bool WantsSending => _askedAt is not null && SentAt is null;

@@ -15,6 +15,7 @@ internal sealed partial class KeepAliveStream
         KeepAliveLine? next = null;
         Action? probe = null;
         TimeSpan? stall;
+        bool isAsked;
         lock (_gate)
         {
             if (lease.Timer is null)
@@ -45,13 +46,20 @@ internal sealed partial class KeepAliveStream
 
             lease.Arm(now);
             stall = lease.Schedule.Stall;
+            isAsked = lost is null && lease.Schedule.IsAsked;
+        }
+
+        TimeSpan poolWait = _timers is ThreadTimers && !calls.SingleThreaded ? _pool.Probe() : TimeSpan.Zero;
+        bool isPoolFull = poolWait >= lease.Schedule.Patience / 2;
+        if (isPoolFull && isAsked)
+        {
+            Standby?.Renew(lease.Session.LeaseId);
         }
 
         // L1: the endpoint takes requests and does not answer them; the next line is opened at another.
-        GiveUp(silent, blamesEndpoint: stall is null);
+        GiveUp(silent, blamesEndpoint: stall is null && !isPoolFull);
         Send(next);
         probe?.Invoke();
-        TimeSpan? poolWait = _timers is ThreadTimers && !calls.SingleThreaded ? _pool.Probe() : null;
         if (lost is not null)
         {
             lost.OwnDelay = OwnDelayOf(stall, poolWait);
@@ -59,18 +67,21 @@ internal sealed partial class KeepAliveStream
         }
     }
 
-    private static string? OwnDelayOf(TimeSpan? stall, TimeSpan? poolWait) => (stall, poolWait) switch
+    private string? OwnDelayOf(TimeSpan? stall, TimeSpan poolWait)
     {
-        ({ } time, _) => string.Create(
-            CultureInfo.InvariantCulture,
-            $"this process stood still for {time.TotalSeconds:F1} s, and did not renew its lease in time"),
+        if (stall is { } time)
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"this process stood still for {time.TotalSeconds:F1} s, and did not renew its lease in time");
+        }
 
-        // A login, and any transport but the client's own, need the pool.
-        (_, { } time) => string.Create(
+        string gateway = Standby?.Failure is { } why ? $", and etcd's JSON gateway did not renew it ({why})" : "";
+        return poolWait < PoolWatch.MaxWait ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"the lease was not renewed while this process's thread pool was full for {time.TotalSeconds:F1} s"),
-        _ => null,
-    };
+            $"the lease was not renewed while this process's thread pool was full for {poolWait.TotalSeconds:F1} s"
+            + $"{gateway}");
+    }
 
     private void GiveUp(KeepAliveLine? silent, bool blamesEndpoint)
     {

@@ -9,8 +9,9 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <para><b>States.</b> No line, until a lease asks; opening; open; waiting to open again after a failure. A line
 /// without leases is closed after 5 seconds.</para>
 /// <para><b>Pure part.</b> What a lease needs, and when, is <see cref="KeepAliveSchedule"/>'s.</para>
-/// <para><b>Threads.</b> Timers fire on a thread of their own, and the transport reads the streams on another. Nothing
-/// between a timer and the end of a session may wait for the thread pool.</para>
+/// <para><b>Threads.</b> Timers fire on a thread of their own. Nothing between a timer and the end of a session may
+/// wait for the thread pool. The streams need the pool, so <see cref="StandbyRenewals"/> step in while it is full.
+/// </para>
 /// <para><b>Failure.</b> When a stream ends, the whole line is opened again after a backoff. A request that is not
 /// answered within a third of its TTL is sent again. If the line is silent at that time, or when one of the
 /// <see cref="KeepAliveProbes"/> answers, it is given up at once, and its endpoint suspected. Neither is the loss of a
@@ -32,6 +33,10 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     private int _failures;
     private bool _closed;
 
+    private StandbyRenewals? Standby => calls.Gateway is { } gateway
+        ? LazyInitializer.EnsureInitialized(ref field, () => new(calls, gateway, AnsweredByGateway))
+        : null;
+
     /// <summary>Begins to keep a session's lease alive; the first request is sent at once.</summary>
     /// <exception cref="InvalidOperationException">The lease has a session already, or the client is
     /// closed.</exception>
@@ -41,7 +46,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
         TimeSpan now = calls.Time.Instant();
         var schedule = new KeepAliveSchedule(clock, margin, now, calls.NextRandom())
         {
-            HasAlternatives = calls.Endpoints.Count > 1,
+            HasAlternatives = calls.Endpoints.Count > 1 || calls.Gateway is not null,
         };
         var lease = new KeptLease(session, schedule);
         lock (_gate)
@@ -133,20 +138,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
             unused = line.RemoveUnused(now);
             (needless, line.Probes) = (line.Probes, null);
             _failures = 0;
-            KeptLease? lease = _leases.GetValueOrDefault(answer.ID);
-            if (lease is not null && answer.TTL <= 0)
-            {
-                Forget(lease);
-                gone = lease.Session;
-            }
-            else if (lease is not null && sentAt is { } sent
-                && lease.Schedule.Clock.RemainingAt(now) is var remaining
-                && lease.Schedule.Answered(sent, now, answer.TTL))
-            {
-                calls.KeptAlive(now - sent, remaining);
-                lease.Session.Renew(lease.Schedule.Clock);
-                lease.Arm(now);
-            }
+            gone = Apply(answer.ID, sentAt, answer.TTL, now);
         }
 
         needless?.Dispose();
@@ -189,6 +181,39 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
         {
             line.Dispose();
         }
+    }
+
+    private void AnsweredByGateway(long leaseId, TimeSpan sentAt, long ttl)
+    {
+        EtcdSession? gone;
+        lock (_gate)
+        {
+            gone = Apply(leaseId, sentAt, ttl, calls.Time.Instant());
+        }
+
+        gone?.End(SessionEnd.LeaseGone);
+    }
+
+    /// <summary>Takes an answer into a lease's schedule. Under the lock.</summary>
+    /// <returns>The session, if its lease is gone.</returns>
+    private EtcdSession? Apply(long leaseId, TimeSpan? sentAt, long ttl, TimeSpan now)
+    {
+        KeptLease? lease = _leases.GetValueOrDefault(leaseId);
+        if (lease is not null && ttl <= 0)
+        {
+            Forget(lease);
+            return lease.Session;
+        }
+
+        if (lease is not null && sentAt is { } sent && lease.Schedule.Clock.RemainingAt(now) is var remaining
+            && lease.Schedule.Answered(sent, now, ttl))
+        {
+            calls.KeptAlive(now - sent, remaining);
+            lease.Session.Renew(lease.Schedule.Clock);
+            lease.Arm(now);
+        }
+
+        return null;
     }
 
     /// <summary>Reports the end of a stream, and begins the backoff. Under the lock.</summary>

@@ -6,7 +6,8 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// holds its leases and does no work.</summary>
 internal sealed partial class PoolWatch(TimeProvider time, ILogger log) : IThreadPoolWorkItem
 {
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(2);
+
     private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
 
     private readonly Lock _gate = new();
@@ -14,8 +15,8 @@ internal sealed partial class PoolWatch(TimeProvider time, ILogger log) : IThrea
     private TimeSpan _logsAt = TimeSpan.MinValue;
 
     /// <summary>Queues a probe, unless the last one still waits.</summary>
-    /// <returns>How long that one has waited, if it is too long.</returns>
-    public TimeSpan? Probe()
+    /// <returns>How long that one has waited.</returns>
+    public TimeSpan Probe()
     {
         TimeSpan now = time.Instant();
         TimeSpan waited;
@@ -25,16 +26,11 @@ internal sealed partial class PoolWatch(TimeProvider time, ILogger log) : IThrea
             {
                 _queuedAt = now;
                 ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
-                return null;
+                return TimeSpan.Zero;
             }
 
             waited = now - since;
-            if (waited < MaxWait)
-            {
-                return null;
-            }
-
-            if (now < _logsAt)
+            if (waited < MaxWait || now < _logsAt)
             {
                 return waited;
             }
@@ -58,6 +54,7 @@ internal sealed partial class PoolWatch(TimeProvider time, ILogger log) : IThrea
         EventId = 646,
         Level = LogLevel.Warning,
         Message = "AO-ETC-0646 Work has waited {Seconds:F1} s for this process's thread pool, and {Waiting} items are "
-            + "queued. Leases are still renewed, but all other work is late. Move blocking calls off the pool.")]
+            + "queued. All work is late, and sessions depend on etcd's JSON gateway. "
+            + "Move blocking calls off the pool.")]
     private static partial void LogFull(ILogger log, double seconds, long waiting);
 }

@@ -39,7 +39,7 @@ public interface IEtcdWatcher : IAsyncDisposable
     /// <see cref="EtcdClientOptions.ConnectTimeout"/> at most. Unless <see cref="Phase"/> is
     /// <see cref="WatchPhase.Failed"/>, the client goes on trying, and the watch resumes without loss.
     /// </value>
-    EtcdException? Trouble => null;
+    EtcdException? Trouble { get; }
 
     /// <summary>Reads the events in revision order. May be called once, by a single reader.</summary>
     /// <remarks>Ends without an exception when the watcher is disposed.</remarks>

@@ -57,45 +57,4 @@ public sealed class StatusMapTests
     [InlineData(17)]
     public void What_is_no_status_is_not_written(int status) =>
         Assert.Throws<ArgumentOutOfRangeException>(() => GrpcStatus.Format((GrpcStatusCode)status));
-
-    [Fact]
-    public void Without_a_status_that_of_HTTP_decides()
-    {
-        var known = new Dictionary<int, GrpcStatusCode>
-        {
-            [400] = GrpcStatusCode.Internal,
-            [401] = GrpcStatusCode.Unauthenticated,
-            [403] = GrpcStatusCode.PermissionDenied,
-            [404] = GrpcStatusCode.Unimplemented,
-            [429] = GrpcStatusCode.Unavailable,
-            [502] = GrpcStatusCode.Unavailable,
-            [503] = GrpcStatusCode.Unavailable,
-            [504] = GrpcStatusCode.Unavailable,
-        };
-
-        Assert.All(
-            Enumerable.Range(-1, 1_001),
-            http => Assert.Equal(known.GetValueOrDefault(http, GrpcStatusCode.Unknown), HttpStatusMap.ToGrpc(http)));
-    }
-
-    [Theory]
-    [InlineData(0x0, GrpcStatusCode.Internal)] // NO_ERROR
-    [InlineData(0x1, GrpcStatusCode.Internal)] // PROTOCOL_ERROR
-    [InlineData(0x2, GrpcStatusCode.Internal)] // INTERNAL_ERROR
-    [InlineData(0x3, GrpcStatusCode.Internal)] // FLOW_CONTROL_ERROR
-    [InlineData(0x4, GrpcStatusCode.Internal)] // SETTINGS_TIMEOUT
-    [InlineData(0x5, GrpcStatusCode.Internal)] // STREAM_CLOSED
-    [InlineData(0x6, GrpcStatusCode.Internal)] // FRAME_SIZE_ERROR
-    [InlineData(0x7, GrpcStatusCode.Unavailable)] // REFUSED_STREAM
-    [InlineData(0x8, GrpcStatusCode.Cancelled)] // CANCEL
-    [InlineData(0x9, GrpcStatusCode.Internal)] // COMPRESSION_ERROR
-    [InlineData(0xA, GrpcStatusCode.Internal)] // CONNECT_ERROR
-    [InlineData(0xB, GrpcStatusCode.ResourceExhausted)] // ENHANCE_YOUR_CALM
-    [InlineData(0xC, GrpcStatusCode.PermissionDenied)] // INADEQUATE_SECURITY
-    [InlineData(0xD, GrpcStatusCode.Internal)] // HTTP_1_1_REQUIRED
-    [InlineData(0xE, GrpcStatusCode.Unknown)]
-    [InlineData(-1, GrpcStatusCode.Unknown)]
-    [InlineData(uint.MaxValue, GrpcStatusCode.Unknown)]
-    public void A_reset_of_the_stream_has_a_status(long errorCode, GrpcStatusCode status) =>
-        Assert.Equal(status, Http2ErrorMap.ToGrpc(errorCode));
 }

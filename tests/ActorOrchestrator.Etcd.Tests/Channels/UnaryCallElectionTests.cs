@@ -77,6 +77,23 @@ public sealed class UnaryCallElectionTests
         Assert.Equal(ErrorClass.Ambiguous, (await Assert.ThrowsAsync<EtcdException>(() => txn)).Class);
     }
 
+    [Fact]
+    public async Task A_login_that_may_not_list_the_members_learns_of_the_new_term_too()
+    {
+        await using EtcdClient client = await ClientInTermAsync(7);
+        _ = client.Kv.GetAsync(KeyRange.Single("k")).AsTask();
+        HandCall unanswered = _wire.Last;
+
+        _time.Advance(TimeSpan.FromMilliseconds(500));
+        _wire.Open.Where(call => call.Sent is [MemberListRequest]).ToList()
+            .ForEach(probe => probe.Fail(EtcdErrorTexts.PermissionDenied));
+        Array.ForEach(Txns, probe => probe.Answer(new TxnResponse { Header = new ResponseHeader { RaftTerm = 8 } }));
+        _time.Advance(TimeSpan.FromMilliseconds(500));
+
+        Assert.True(unanswered.IsAborted);
+        Assert.Single(_wire.Open, call => call.Sent is [RangeRequest]);
+    }
+
     private async Task<EtcdClient> ClientInTermAsync(int term)
     {
         EtcdClient client = _wire.Client(_time, endpoints: 3);

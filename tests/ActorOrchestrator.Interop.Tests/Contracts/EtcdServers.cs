@@ -9,12 +9,9 @@ public class EtcdServers : IAsyncLifetime
     private readonly List<Running> _servers = [];
     private int _tests;
 
-    /// <summary>Whether clients use gRPC for .NET, and the server is a real one.</summary>
-    protected virtual bool UsesGrpc => false;
-
     /// <summary>Whether a follower of three embedded members is tested too; by default only with AO_LONG=1.
     /// </summary>
-    protected virtual bool HasThreeMembers => !UsesGrpc && TestRun.IsLong;
+    protected virtual bool HasThreeMembers => TestRun.IsLong;
 
     /// <summary>Runs a test on one server after the other.</summary>
     public async Task RunAsync(Func<EtcdUnderTest, Task> test)
@@ -22,7 +19,7 @@ public class EtcdServers : IAsyncLifetime
         string prefix = $"/{++_tests}/";
         foreach (Running running in _servers)
         {
-            await using var etcd = new RealEtcd(running.Server, running.Version, running.Proxy, prefix, UsesGrpc);
+            await using var etcd = new RealEtcd(running.Server, running.Version, running.Proxy, prefix);
             try
             {
                 await RealTime.Expect(test(etcd), "the test");
@@ -39,7 +36,7 @@ public class EtcdServers : IAsyncLifetime
     {
         ServerProcessOptions[] all =
         [
-            .. (UsesGrpc ? EtcdBinary.Real : EtcdBinary.All).Select(one => new ServerProcessOptions { Binary = one }),
+            .. EtcdBinary.All.Select(one => new ServerProcessOptions { Binary = one }),
             .. HasThreeMembers ? [new() { Binary = EtcdBinary.Embedded, Members = 3 }] : (ServerProcessOptions[])[],
         ];
         foreach (ServerProcessOptions options in all)
@@ -53,7 +50,7 @@ public class EtcdServers : IAsyncLifetime
             var proxy = new TcpProxy(server.ClientPort);
             var running = new Running(cluster, server, proxy, new Version());
             _servers.Add(running);
-            await using var etcd = new RealEtcd(server, running.Version, proxy, "/", UsesGrpc);
+            await using var etcd = new RealEtcd(server, running.Version, proxy, "/");
             StatusResponse status = await etcd.Client.Maintenance.StatusAsync();
             _servers[^1] = running with { Version = Version.Parse(status.Version) };
         }

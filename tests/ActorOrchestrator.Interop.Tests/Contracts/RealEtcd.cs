@@ -1,4 +1,3 @@
-using ActorOrchestrator.DotnetEtcd;
 using ActorOrchestrator.Etcd.Tests.Contract;
 using ActorOrchestrator.Interop.Tests.Chaos;
 
@@ -6,8 +5,7 @@ namespace ActorOrchestrator.Interop.Tests.Contracts;
 
 /// <summary>A real server as a contract sees it. Clients stand behind a proxy, so that connections can be
 /// cut.</summary>
-internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy proxy, string prefix, bool usesGrpc)
-    : EtcdUnderTest
+internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy proxy, string prefix) : EtcdUnderTest
 {
     private readonly List<WatchedClient> _clients = [];
 
@@ -35,13 +33,6 @@ internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy p
 
     protected override IEtcdClient Connect(Action<EtcdClientOptions> configure)
     {
-        if (usesGrpc)
-        {
-            var options = new EtcdClientOptions { Seed = 1, Endpoints = { proxy.Endpoint } };
-            configure(options);
-            return new EtcdClient(options, new GrpcTransport(options));
-        }
-
         var client = new WatchedClient(proxy.Endpoint, configure);
         _clients.Add(client);
         return client.Client;

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Hosting;
 namespace ActorOrchestrator.Interop.Tests.OverGrpc;
 
 /// <summary>
-/// Goal: on gRPC for .NET the client is as honest about lost calls as on its own connection, and orchestrators run.
+/// Goal: on the application's channels, the client is honest about lost calls, and orchestrators run.
 /// Method: a real etcd behind a proxy that cuts at the worst moment.
 /// </summary>
 public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
