@@ -72,10 +72,11 @@ public sealed class ReactorTester
         TreeKeys keys = added.KeysOf(options, Member);
         Fence = new FenceToken(keys.Election.Key($"{Lease}"), 1, Lease);
         _options = added.Options;
-        _form = new SnapshotForm(keys, Member, options.MemberCodec, Limits.MemberGraceMin) { Views = added.Views };
+        _form =
+            new SnapshotForm(keys, Member, options.Advanced.MemberCodec, Limits.MemberGraceMin) { Views = added.Views };
         _txns = new TxnChain(TxnForm.Of(Fence, Lease, keys, _options), Member);
         _audit = new TickAudit(keys);
-        _evaluator = new GroupEvaluator(Lease, _options.WriteIdentical);
+        _evaluator = new GroupEvaluator(Lease, _options.Advanced.WriteIdentical);
         _state = new EtcdState(_form, Clock);
         _state.BeginList();
         _state.CompleteList(1);
@@ -211,7 +212,7 @@ public sealed class ReactorTester
     {
         Snapshot at = _state.Look();
         _txns.Rebase(at);
-        var guarding = Guarding.Of(group, _options.Isolation, _options.AbsenceGuard, at.Prefix);
+        var guarding = Guarding.Of(group, _options.Isolation, _options.Advanced.AbsenceGuard, at.Prefix);
         Evaluation evaluation = _evaluator.Evaluate(new Overlay(at), group, guarding, attempt: 1);
         _state.SetAside(at.Malformed.Take());
         switch (evaluation)

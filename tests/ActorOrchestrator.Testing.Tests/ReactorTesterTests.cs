@@ -10,7 +10,7 @@ public sealed class ReactorTesterTests
 {
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/app/");
     private static readonly KeySchema Schema = KeySchema.Under(Prefix);
-    private static readonly KeyFamily<string, long> Numbers = Schema.Family<string, long>("number/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Numbers = Schema.Table<string, long>("number/{id}", Codec.Int64);
 
     [Fact]
     public void Groups_are_committed_in_their_order_and_each_wholly_or_not_at_all()
@@ -83,7 +83,7 @@ public sealed class ReactorTesterTests
             new Function((_, _) => TickResult.Commit(Enumerable.Range(0, 9).Aggregate(
                 PatchGroup.Named("large"), (group, i) => group.Mutate(Numbers, $"{i}", _ => Patch.Set(1L))))),
             Prefix,
-            reactor => reactor.MaxOps = 8);
+            reactor => reactor.Advanced.MaxOps = 8);
 
         Assert.Equal("AO-TXN-3004", Assert.IsType<GroupOutcome.Rejected>(tester.Tick()["large"]).Code);
         Assert.Equal(0, tester.Snapshot.Count);

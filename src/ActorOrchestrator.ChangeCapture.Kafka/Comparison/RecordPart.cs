@@ -35,7 +35,7 @@ internal sealed record RecordPart(string Format, byte[]? Bytes, JsonNode? Payloa
             if (avro is not null)
             {
                 var schema = JsonNode.Parse(avro);
-                return new("Avro", bytes, AvroReader.Read(schema, bytes, AvroPrefixBytes), schema);
+                return new("Avro", bytes, AvroJson.Read(avro, bytes, AvroPrefixBytes), schema);
             }
 
             var json = JsonNode.Parse(bytes, documentOptions: new() { AllowDuplicateProperties = false });

@@ -103,12 +103,8 @@ public sealed class FeedDefinition
         }
     }
 
-    private static string TextOf(ReadOnlySpan<byte> bytes, string subject)
-    {
-        var text = FileText.Of(bytes);
-        return text.Text
-            ?? throw FeedReader.Invalid(subject, [$"line {text.Line}: The file {text.Problem} {FileText.Fix}"]);
-    }
+    private static string TextOf(ReadOnlySpan<byte> bytes, string subject) =>
+        FileText.Of(bytes) ?? throw FeedReader.Invalid(subject, [$"The file {FileText.Problem} {FileText.Fix}"]);
 
     private static FeedDefinition Parse(string text, string subject, string? folder)
     {

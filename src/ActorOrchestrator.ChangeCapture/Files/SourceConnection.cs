@@ -1,10 +1,10 @@
-using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.MySql;
+using MySqlConnector;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 
@@ -12,31 +12,29 @@ namespace ActorOrchestrator.ChangeCapture.Files;
 /// stored, so no stored feed can combine its password with another host (decision 0052).</summary>
 internal sealed class SourceConnection
 {
-    private SourceConnection(ConnectionOptions options)
+    private SourceConnection(MySqlConnectionStringBuilder options)
     {
         ImmutableArray<(string Host, int Port)> hosts = HostsOf(options);
-        Database = options["Database"];
-        if (Database?.Contains('=', StringComparison.Ordinal) is true)
-        {
-            // The database becomes part of the stored feed.
-            throw new FormatException("Database contains an equals sign. Add the missing semicolon.");
-        }
+        Database = OrNull(options.Database);
 
         // The server quotes the user when it refuses a login, and a mistyped one can contain the password.
-        bool isUserOdd = options["User"]?.AsSpan().ContainsAny("=: ,") is true;
-        string[] secret = isUserOdd ? ["Password", "CertificatePassword", "User"] : ["Password", "CertificatePassword"];
-        Secrets = secret.Where(name => options[name] is not null)
-            .ToImmutableDictionary(name => $"${{connection:{name}}}", name => options[name]!, StringComparer.Ordinal);
+        (string Name, string Value)[] secrets =
+        [
+            ("Password", options.Password), ("CertificatePassword", options.CertificatePassword),
+            ("User", options.UserID.AsSpan().ContainsAny(": ,") ? options.UserID : ""),
+        ];
+        Secrets = secrets.Where(secret => secret.Value is not "")
+            .ToImmutableDictionary(one => $"${{connection:{one.Name}}}", one => one.Value, StringComparer.Ordinal);
         Spec = new MySqlSpec
         {
             Hosts = hosts,
-            User = options["User"] ?? throw new FormatException("User is missing."),
-            Password = options["Password"] ?? "",
+            User = OrNull(options.UserID) ?? throw new FormatException("User is missing."),
+            Password = options.Password,
             Tls = TlsOf(options),
             ServerId = 0,
             AllowsPublicKeyRetrieval =
-                options.Flag("AllowPublicKeyRetrieval") || hosts.All(one => SourceReader.IsLoopback(one.Host)),
-            ServerPublicKeyPem = Load(options, "ServerRsaPublicKeyFile", File.ReadAllText),
+                options.AllowPublicKeyRetrieval || hosts.All(one => SourceReader.IsLoopback(one.Host)),
+            ServerPublicKeyPem = Load("ServerRsaPublicKeyFile", options.ServerRsaPublicKeyFile, File.ReadAllText),
             Conventions = ConventionsOf(options),
         };
     }
@@ -54,7 +52,7 @@ internal sealed class SourceConnection
         ArgumentException.ThrowIfNullOrWhiteSpace(connectionString);
         try
         {
-            return new SourceConnection(new ConnectionOptions(connectionString));
+            return new SourceConnection(OptionsOf(connectionString));
         }
         catch (FormatException invalid)
         {
@@ -86,20 +84,47 @@ internal sealed class SourceConnection
                 nameof(tableRule));
     }
 
-    private static ImmutableArray<(string Host, int Port)> HostsOf(ConnectionOptions options)
+    private static string? OrNull(string value) => value is "" ? null : value;
+
+    private static MySqlConnectionStringBuilder OptionsOf(string connectionString)
     {
-        string servers = options["Server"] ?? "localhost";
-        bool isTcp = options["Protocol"]?.ToLowerInvariant() is null or "tcp" or "socket" or "sockets";
-        if (!isTcp || servers is ['/' or '.', ..])
+        MySqlConnectionStringBuilder options;
+        try
+        {
+            options = new MySqlConnectionStringBuilder(connectionString);
+        }
+        catch (Exception invalid) when (invalid is ArgumentException or FormatException or InvalidOperationException
+            or OverflowException)
+        {
+            // The message quotes the option, which may be part of a password whose semicolon was not quoted.
+            throw new FormatException(
+                "MySqlConnector refuses it. Check the names and values of its options, and put a value that contains "
+                + "a semicolon in quotes.",
+                invalid);
+        }
+
+        // After a missing semicolon, such a value has the password, which would reach etcd or a log.
+        string[] shown =
+            [options.Server, options.UserID, options.Database, options.SslCa, options.SslCert, options.SslKey];
+        return shown.Any(value => value.Contains('=', StringComparison.Ordinal))
+            ? throw new FormatException("A value contains an equals sign. Add the missing semicolon.")
+            : options;
+    }
+
+    private static ImmutableArray<(string Host, int Port)> HostsOf(MySqlConnectionStringBuilder options)
+    {
+        string servers = OrNull(options.Server) ?? "localhost";
+        if (options.ConnectionProtocol is not MySqlConnectionProtocol.Sockets || servers is ['/' or '.', ..])
         {
             throw new FormatException("Unix sockets and named pipes are not supported. Connect over TCP.");
         }
 
-        if (!ushort.TryParse(options["Port"] ?? "3306", CultureInfo.InvariantCulture, out ushort port) || port is 0)
+        if (options.Port is 0 or > ushort.MaxValue)
         {
             throw new FormatException("Port must be a number from 1 to 65535.");
         }
 
+        int port = (int)options.Port;
         return [.. servers.Split(',', StringSplitOptions.TrimEntries).Select(server => HostOf(server, port))];
     }
 
@@ -115,58 +140,57 @@ internal sealed class SourceConnection
         return isBareAddress ? (server, port) : SourceReader.HostOf(server, port);
     }
 
-    private static ValueConventions ConventionsOf(ConnectionOptions options)
+    private static ValueConventions ConventionsOf(MySqlConnectionStringBuilder options)
     {
-        GuidFormat guids = options.Choice<GuidFormat>("GuidFormat");
-        if (options.Flag("OldGuids"))
+        GuidFormat guids = Enum.Parse<GuidFormat>($"{options.GuidFormat}");
+        if (options.OldGuids)
         {
             guids = guids is GuidFormat.Default
                 ? GuidFormat.LittleEndianBinary16
                 : throw new FormatException("OldGuids cannot be combined with GuidFormat.");
         }
 
-        return new(guids, options.Choice<DateTimeKind>("DateTimeKind"), options.Flag("ConvertZeroDateTime"));
+        return new(guids, (DateTimeKind)options.DateTimeKind, options.ConvertZeroDateTime);
     }
 
-    private static BinlogTlsOptions? TlsOf(ConnectionOptions options)
+    private static BinlogTlsOptions? TlsOf(MySqlConnectionStringBuilder options)
     {
-        string mode = options.Choice("SslMode", "Preferred", "None", "Disabled", "Required", "VerifyCA", "VerifyFull");
-        if (mode is "None" or "Disabled")
+        if (options.SslMode is MySqlSslMode.None)
         {
             return null;
         }
 
         RequireSupportedTls(options);
         BinlogTlsOptions client =
-            Load(options, "CertificateFile", path => ReadPkcs12(path, options["CertificatePassword"]))
-            ?? new BinlogTlsOptions { CertificateFile = options["SslCert"], KeyFile = options["SslKey"] };
+            Load("CertificateFile", options.CertificateFile, path => ReadPkcs12(path, options.CertificatePassword))
+            ?? new BinlogTlsOptions { CertificateFile = OrNull(options.SslCert), KeyFile = OrNull(options.SslKey) };
         return client with
         {
-            IsOptional = mode is "Preferred",
-            CaFile = options["SslCa"],
-            Verification = mode switch
+            IsOptional = options.SslMode is MySqlSslMode.Preferred,
+            CaFile = OrNull(options.SslCa),
+            Verification = options.SslMode switch
             {
-                "VerifyFull" => TlsVerification.Identity,
-                "VerifyCA" => TlsVerification.Authority,
+                MySqlSslMode.VerifyFull => TlsVerification.Identity,
+                MySqlSslMode.VerifyCA => TlsVerification.Authority,
                 _ => TlsVerification.None,
             },
         };
     }
 
-    private static void RequireSupportedTls(ConnectionOptions options)
+    private static void RequireSupportedTls(MySqlConnectionStringBuilder options)
     {
-        if (options.Choice("CertificateStoreLocation", "None", "CurrentUser", "LocalMachine") is not "None")
+        if (options.CertificateStoreLocation is not MySqlCertificateStoreLocation.None)
         {
             throw new FormatException("Certificate stores are not supported. Use CertificateFile, or SslCert.");
         }
 
-        if ((options["TlsVersion"] ?? options["TlsCipherSuites"]) is not null)
+        if (options.TlsVersion is not "" || options.TlsCipherSuites is not "")
         {
             throw new FormatException(
                 "TlsVersion and TlsCipherSuites are not supported. Remove them to use the system's defaults.");
         }
 
-        if ((options["SslCert"] is null) != (options["SslKey"] is null))
+        if ((options.SslCert is "") != (options.SslKey is ""))
         {
             throw new FormatException("SslCert and SslKey must be given together.");
         }
@@ -189,12 +213,12 @@ internal sealed class SourceConnection
         };
     }
 
-    private static T? Load<T>(ConnectionOptions options, string name, Func<string, T> read)
+    private static T? Load<T>(string name, string path, Func<string, T> read)
         where T : class
     {
         try
         {
-            return options[name] is { } path ? read(path) : null;
+            return path is "" ? null : read(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {

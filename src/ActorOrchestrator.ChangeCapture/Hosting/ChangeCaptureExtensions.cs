@@ -50,7 +50,6 @@ public static class ChangeCaptureExtensions
                 keys, SettingOf(provider!, cluster).MemberId,
                 new CaptureRecord([.. options.Sinks.Keys.Order(StringComparer.Ordinal)])
                 {
-                    SupportsHandover = true,
                     Labels = labels.IsEmpty ? null : labels,
                 },
                 DeskOf(provider!).Take));
@@ -96,7 +95,7 @@ public static class ChangeCaptureExtensions
     internal static void AddReactors(
         OrchestratorOptions orchestrator, FeedKeys keys, Func<IServiceProvider?, IReactor> capture)
     {
-        orchestrator.Root = keys.Root;
+        orchestrator.Advanced.Root = keys.Root;
         orchestrator.AddReactor(OwnerReactor.Name, keys.Root, () => new OwnerReactor(keys), ReactorScope.Owner, Quiet);
         orchestrator.AddReactor(CaptureReactor.Name, keys.Work, capture, ReactorScope.Member, reactor =>
         {

@@ -42,7 +42,7 @@ internal static class FeedPlacement
                 continue;
             }
 
-            bool isHandover = feed.Capture is { Record.SupportsHandover: true } && move.To is not null;
+            bool isHandover = feed.Capture is not null && move.To is not null;
             AssignmentRecord? next = null;
             if (move.To is not null)
             {
@@ -62,7 +62,7 @@ internal static class FeedPlacement
     private static Placeable ToPlaceable(PlacedFeed feed, IEnumerable<LiveCapture> captures, DateTimeOffset now)
     {
         bool isIdle = feed.IsPaused || feed.Status is { State: FeedState.Failed };
-        bool mayLeave = feed is { Handover: null, IsPaused: false, Capture.Record.SupportsHandover: true };
+        bool mayLeave = feed is { Handover: null, IsPaused: false, Capture: not null };
 
         // The snapshot of a table without a key would start over, and a blocked sink may hold half of a batch.
         bool canStopCleanly = feed.Status is { State: FeedState.Normal, Checkpoint.Snapshots.IsEmpty: true };
@@ -92,12 +92,8 @@ internal static class FeedPlacement
             || (status.State is FeedState.Warning && now - status.Since >= Limits.BlockedAfterMove);
     }
 
-    // A capture of release 0.3.0 cannot hand a feed over, so it only gets the feeds that no other capture can run.
     private static Candidate ToCandidate(LiveCapture capture) =>
-        new(capture.Id, int.MaxValue, [.. capture.Record.Sinks, .. capture.Record.Labels ?? []], capture.Since)
-        {
-            Fitness = capture.Record.SupportsHandover ? Fitness.Fit : Fitness.Unfit,
-        };
+        new(capture.Id, int.MaxValue, [.. capture.Record.Sinks, .. capture.Record.Labels ?? []], capture.Since);
 }
 
 /// <summary>A capture that has a session.</summary>

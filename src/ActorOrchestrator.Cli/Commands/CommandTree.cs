@@ -83,8 +83,7 @@ internal static class CommandTree
             },
             new Command("endpoint", "Status and health of etcd endpoints.")
             {
-                Aliases = { "en" }, // Scripts from before `ao entity` may use this prefix.
-                Subcommands = { new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv() },
+                new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv(),
             },
             Store(),
             new ErrorVerb(),

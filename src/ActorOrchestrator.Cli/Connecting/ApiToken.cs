@@ -12,7 +12,7 @@ internal sealed class ApiToken(IEtcdClient etcd, KeyPrefix root)
     private const int Bytes = 32;
 
     /// <summary>Its key.</summary>
-    public string Key { get; } = $"{root}{new OrchestratorOptions().ReservedPath}/api-token";
+    public string Key { get; } = $"{root}{new OrchestratorOptions().Advanced.ReservedPath}/api-token";
 
     /// <summary>That of another cluster in the same etcd.</summary>
     public ApiToken Below(KeyPrefix other) => new(etcd, other);

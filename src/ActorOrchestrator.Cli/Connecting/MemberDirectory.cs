@@ -12,7 +12,7 @@ internal static class MemberDirectory
     public static async Task<ImmutableArray<MemberInfo>> ReadAsync(
         IEtcdClient etcd, KeyPrefix root, CancellationToken stop)
     {
-        var members = KeyRange.Prefix($"{root}{new OrchestratorOptions().ReservedPath}/member/");
+        var members = KeyRange.Prefix($"{root}{new OrchestratorOptions().Advanced.ReservedPath}/member/");
         RangeResponse found = await etcd.Kv.GetAsync(members, cancellationToken: stop);
         return [.. found.Kvs.Select(Read).OfType<MemberInfo>().OrderBy(member => member.Id, StringComparer.Ordinal)];
     }
@@ -21,7 +21,7 @@ internal static class MemberDirectory
     {
         try
         {
-            return new OrchestratorOptions().MemberCodec.Read(pair.Value.Span);
+            return new OrchestratorOptions().Advanced.MemberCodec.Read(pair.Value.Span);
         }
         catch (JsonException)
         {

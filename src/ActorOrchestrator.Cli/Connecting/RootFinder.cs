@@ -12,7 +12,7 @@ internal static class RootFinder
     private const int MaxPages = 50;
     private const int MaxCandidates = 200;
 
-    private static readonly string Reserved = $"/{new OrchestratorOptions().ReservedPath}/";
+    private static readonly string Reserved = $"/{new OrchestratorOptions().Advanced.ReservedPath}/";
 
     /// <summary>Whether a root has jobs, or a process that runs jobs.</summary>
     public static Task<bool> HasJobsAsync(IEtcdClient etcd, string root, CancellationToken stop) =>

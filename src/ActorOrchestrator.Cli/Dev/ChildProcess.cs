@@ -121,7 +121,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     }
 
     private static bool IsForAnotherEtcd(string variable) =>
-        variable is "ETCD_CONFIG_FILE" or "ETCD_LISTEN_METRICS_URLS" or Serving.ServiceManager.Variable
+        variable is "ETCD_CONFIG_FILE" or "ETCD_LISTEN_METRICS_URLS" or "NOTIFY_SOCKET"
         || variable.StartsWith("ETCD_LOG", StringComparison.Ordinal);
 
     private void OnLine(string line)

@@ -64,7 +64,7 @@ internal sealed class JobWatch(IEtcdClient etcd, KeyPrefix root)
     private async Task<(long Count, long SavedAt)> ReadCheckpointAsync(
         JobStatus job, long revision, CancellationToken stop)
     {
-        string key = $"{root}{new OrchestratorOptions().ReservedPath}/jobs/checkpoint/{job.Kind}/{job.Id}";
+        string key = $"{root}{new OrchestratorOptions().Advanced.ReservedPath}/jobs/checkpoint/{job.Kind}/{job.Id}";
         RangeResponse found = await etcd.Kv.RangeAsync(
             new RangeRequest { Key = ByteString.CopyFromUtf8(key), Revision = revision }, cancellationToken: stop);
         return found.Kvs is [var saved]

@@ -28,7 +28,7 @@ internal static class CounterJobs
 
     public static OrchestratorOptions AddTo(OrchestratorOptions options, KeyPrefix root)
     {
-        options.Root = root;
+        options.Advanced.Root = root;
         return options.AddJobs<long, long>(Kind, CountAsync, Configure, Codec.Int64);
 
         static void Configure(JobOptions<long> kind)

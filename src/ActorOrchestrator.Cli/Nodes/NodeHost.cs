@@ -122,7 +122,7 @@ internal sealed class NodeHost : IAsyncDisposable
                 services.AddChangeCapture(feeds.Cluster, capture => Capture(capture).Configure(o =>
                 {
                     Name(o);
-                    (o.Address, o.Monitor.Interval) = (address + CapturePath, null);
+                    (o.Advanced.Address, o.Monitor.Interval) = (address + CapturePath, null);
                 }));
                 break;
             case { Work: NodeWork.Migration }:
@@ -141,7 +141,7 @@ internal sealed class NodeHost : IAsyncDisposable
 
         void Name(OrchestratorOptions o)
         {
-            (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
+            (o.Advanced.Address, o.MemberId, o.Advanced.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
             NodeAlerts.Configure(o.Monitor, setting);
         }
 

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text;
 using ActorOrchestrator.Cli.Grammar;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.Cli.Serving;
 
@@ -42,14 +44,20 @@ internal sealed class ConfigFile
                 throw new FormatException($"It has more than {CharactersMax} characters.");
             }
 
-            foreach ((string key, YamlField field) in YamlFields.Parse(new string(text, 0, length)))
+            YamlMapping root = YamlReader.Read(new string(text, 0, length), CharactersMax, asEtcd: true);
+            foreach (YamlField field in root.Fields)
             {
-                file.ReadTop(key.ToLowerInvariant(), field);
+                file.ReadTop(field.Name.ToLowerInvariant(), field);
             }
+        }
+        catch (DecoderFallbackException)
+        {
+            setting.Errors.Add($"The configuration file {path} {FileText.Problem} {FileText.Fix}");
         }
         catch (Exception wrong) when (wrong is FormatException or IOException or UnauthorizedAccessException)
         {
-            setting.Errors.Add($"The configuration file {path} cannot be read: {wrong.Message}");
+            string line = wrong is YamlFormatException { Place.Line: > 0 and var number } ? $"line {number}: " : "";
+            setting.Errors.Add($"The configuration file {path} cannot be read: {line}{wrong.Message}");
         }
 
         return file._values;
@@ -64,6 +72,15 @@ internal sealed class ConfigFile
         (Peer, _) => EtcdFlags.Find($"peer-{key}"),
         ("socket-options", _) => EtcdFlags.Find($"socket-{key}"),
         _ => EtcdFlags.Find(key),
+    };
+
+    /// <summary>A single value, or the items of a list with commas between them; null for anything else.</summary>
+    private static string? TextOf(YamlNode node) => node switch
+    {
+        YamlScalar { IsPlain: true, Text: "~" or "null" or "Null" or "NULL" } => "",
+        YamlScalar scalar => scalar.Text.Trim(),
+        YamlList list when list.Items.All(item => item is YamlScalar) => string.Join(',', list.Items.Select(TextOf)),
+        _ => null,
     };
 
     // YAML has more words for on and off than flags have, and Go reads a number for a duration as nanoseconds.
@@ -112,21 +129,22 @@ internal sealed class ConfigFile
 
     private void ReadSection(string section, YamlField whole)
     {
-        if (whole.Text is not "")
+        if (TextOf(whole.Value) is not ("" or null))
         {
             _setting.Errors.Add($"{Said(section, whole)} is a section. Write its settings below it, indented.");
         }
 
-        foreach ((string key, YamlField field) in whole.Fields ?? [])
+        foreach (YamlField field in (whole.Value as YamlMapping)?.Fields ?? [])
         {
-            EtcdFlag? flag = FlagOf(section, key.ToLowerInvariant());
-            Add(flag, $"{section}.{key}", field, SecurityKeys.Select(own => $"{section}.{own}"));
+            EtcdFlag? flag = FlagOf(section, field.Name.ToLowerInvariant());
+            Add(flag, $"{section}.{field.Name}", field, SecurityKeys.Select(own => $"{section}.{own}"));
         }
     }
 
     private void Add(EtcdFlag? flag, string key, YamlField field, IEnumerable<string> known)
     {
-        if (field is { Text: "", Fields: null or { Count: 0 } })
+        string? text = TextOf(field.Value);
+        if (text is "" || field.Value is YamlMapping { Fields: [] })
         {
             return; // The sample file has many keys without a value.
         }
@@ -135,15 +153,15 @@ internal sealed class ConfigFile
         {
             _setting.Warnings.Add($"{Said(key, field)} is unknown, and ignored.{Suggestions.Question(key, known)}");
         }
-        else if (field.Fields is not null)
+        else if (text is null)
         {
             _setting.Errors.Add($"{Said(key, field)} takes a value, and no settings below it.");
         }
         else
         {
-            _values.Add(new(flag, Said(key, field), TextOf(flag, field.Text)));
+            _values.Add(new(flag, Said(key, field), TextOf(flag, text)));
         }
     }
 
-    private string Said(string key, YamlField field) => $"{_path}:{field.Line}: {key}";
+    private string Said(string key, YamlField field) => $"{_path}:{field.Place.Line}: {key}";
 }

@@ -1,9 +1,12 @@
+using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.EtcdServer.Hosting;
 using ActorOrchestrator.EtcdServer.Http;
 using ActorOrchestrator.EtcdServer.Storage;
+using ActorOrchestrator.MySql.Files;
+using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -47,7 +50,7 @@ internal static class ServerProcess
         {
             ServerSetting setting = FlagReader.Read(
                 words, shell.VariablesOf(FlagReader.Variables),
-                path => File.OpenText(Path.Combine(shell.Folder, path)));
+                path => new StreamReader(Path.Combine(shell.Folder, path), FileText.Strict));
             if (setting.AsksVersion)
             {
                 shell.Out.Write(VersionText());
@@ -120,7 +123,7 @@ internal static class ServerProcess
         options.Time = shell.Time;
         options.ActsAsEtcd = IsNameOfProcess();
         log.Write(LogLevel.Information, $"{options.Name} is starting on {options.DataDir}.");
-        var manager = new ServiceManager(shell.Variable(ServiceManager.Variable), log);
+        var systemd = new SystemdNotifier();
         await using EmbeddedEtcd etcd = await StartAsync(options, setting.MustExist, stop);
         try
         {
@@ -128,7 +131,7 @@ internal static class ServerProcess
             await Task.WhenAny(etcd.Ready, etcd.Ended).WaitAsync(stop);
             if (etcd.Ready.IsCompletedSuccessfully)
             {
-                manager.Ready();
+                Notify(systemd, ServiceState.Ready, log);
             }
 
             await etcd.Ended.WaitAsync(stop);
@@ -139,7 +142,19 @@ internal static class ServerProcess
         }
         finally
         {
-            manager.Stopping();
+            Notify(systemd, ServiceState.Stopping, log);
+        }
+    }
+
+    private static void Notify(SystemdNotifier systemd, ServiceState state, LineLog log)
+    {
+        try
+        {
+            systemd.Notify(state);
+        }
+        catch (Exception failure) when (failure is SocketException or ArgumentException or NotSupportedException)
+        {
+            log.Write(LogLevel.Warning, $"{state} cannot be sent to NOTIFY_SOCKET: {failure.Message}");
         }
     }
 

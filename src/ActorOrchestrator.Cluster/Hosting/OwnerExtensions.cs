@@ -70,7 +70,7 @@ public static class OwnerExtensions
                 : throw SettingsReader.Fault(
                     $"The orchestrator \"{name}\" has not started. Call WithOrchestrator before WithOrchestratorOwner, "
                     + "or set Election, such as \"/shop/__ao__/owner\", on a node that does not run it.");
-            ICodec<MemberInfo> codec = new OrchestratorOptions().MemberCodec;
+            ICodec<MemberInfo> codec = new OrchestratorOptions().Advanced.MemberCodec;
             leaders = new LeaderClient(shared, shared.Etcd, election, key => OrchestratorSetting.MemberOf(key, codec));
         }
 

@@ -35,7 +35,7 @@ internal static class OwnerCodec
             or GetQuarantine or ReleaseQuarantine => null,
         Submit => "Submit holds functions, which cannot be serialized. Send an input that the reactor acts on, or use "
             + "PutAsync, UpdateAsync and DeleteAsync of this node's IOrchestrator.",
-        GetSnapshot or Subscribe or Unsubscribe or ReadyForSnapshot or Seen =>
+        GetSnapshot or Subscribe or Unsubscribe or ReadyForSnapshot =>
             "Snapshots stay in their process. Read the keys with Snapshot.ReadAsync.",
         Evict or CancelEvict or Drain =>
             $"{message.GetType().Name} is specific to one member. Send it to the orchestrator of that member.",

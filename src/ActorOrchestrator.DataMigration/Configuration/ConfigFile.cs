@@ -12,15 +12,13 @@ internal static class ConfigFile
     public static Parsed<T> Read<T>(ReadOnlySpan<byte> bytes, string file, Func<string, string, Parsed<T>> read)
         where T : class
     {
-        var text = FileText.Of(bytes);
-        if (text.Text is not null)
+        if (FileText.Of(bytes) is { } text)
         {
-            return read(text.Text, file);
+            return read(text, file);
         }
 
         var findings = new Findings(file);
-        findings.Note("", new TextPlace(text.Line, 1));
-        findings.Add("", "AO-CFG-4110", text.Problem, FileText.Fix);
+        findings.Add("", "AO-CFG-4110", FileText.Problem, FileText.Fix);
         return new Parsed<T>(null, findings.All);
     }
 }

@@ -35,7 +35,7 @@ public static class MigrationExtensions
         MigrationReactors.AddMaster(
             orchestrator.AddSchema(keys.Schema), keys, used, Components);
         orchestrator.Monitor.Workloads.Add((etcd, time, _) => new TasksWorkload(etcd, used, time));
-        return orchestrator.AddShell(MigrationReactors.Master, _ => MasterGuardActor.Props(used.StartTimeout));
+        return orchestrator.AddActor(MigrationReactors.Master, _ => MasterGuardActor.Props(used.StartTimeout));
     }
 
     /// <summary>Lets the process serve sources: it moves their data while it holds its session.</summary>
@@ -56,7 +56,7 @@ public static class MigrationExtensions
         MigrationReactors.AddWorker(
             orchestrator.AddSchema(keys.Schema), keys,
             new WorkerSetting(worker.Name, worker.Address, worker.Capacity) { Labels = worker.Labels }, desk);
-        return orchestrator.AddShell(WorkerReactor.Name, services =>
+        return orchestrator.AddActor(WorkerReactor.Name, services =>
         {
             TimeProvider time = services?.GetService<TimeProvider>() ?? MigrationDefaults.Clock;
             new WorkerFolder(worker.Folder).Upgrade();

@@ -28,7 +28,7 @@ internal static class MigrationReactors
         OrchestratorOptions orchestrator, DmKeys keys, MigrationOptions options,
         Func<IReadOnlyList<IComponent>> components)
     {
-        orchestrator.Root ??= keys.Root;
+        orchestrator.Advanced.Root ??= keys.Root;
         orchestrator.AddReactor(
             Master, keys.Root,
             services => new MasterReactor(keys, options, Watch(services, keys, options), [.. components()]),
@@ -36,7 +36,7 @@ internal static class MigrationReactors
             reactor =>
             {
                 Configure(reactor);
-                reactor.ShardSegments = MasterShard;
+                reactor.Advanced.ShardSegments = MasterShard;
                 reactor.RestoreGuard = keys.Restore;
             });
     }
@@ -44,7 +44,7 @@ internal static class MigrationReactors
     public static void AddWorker(
         OrchestratorOptions orchestrator, DmKeys keys, WorkerSetting setting, IWorkerDesk desk)
     {
-        orchestrator.Root ??= keys.Root; // Else it would stand beside the others, below what it watches.
+        orchestrator.Advanced.Root ??= keys.Root; // Else it would stand beside the others, below what it watches.
         orchestrator.AddReactor(
             WorkerReactor.Name, keys.Work, () => new WorkerReactor(keys, setting, desk), ReactorScope.Member,
             reactor =>
@@ -60,9 +60,9 @@ internal static class MigrationReactors
 
     private static void Configure(ReactorOptions reactor)
     {
-        reactor.WriteIdentical = true;
+        reactor.Advanced.WriteIdentical = true;
         reactor.TickInterval = TickInterval;
-        reactor.IdleTickInterval = IdleTickInterval;
+        reactor.Advanced.IdleTickInterval = IdleTickInterval;
     }
 
     private static MasterWatch Watch(IServiceProvider? services, DmKeys keys, MigrationOptions options) => new(

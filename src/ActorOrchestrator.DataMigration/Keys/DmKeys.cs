@@ -185,11 +185,11 @@ internal sealed class DmKeys
     private KeyFamily<string, T> Family<T>(
         string template, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> contract,
         KeyScope scope = KeyScope.Owned)
-        where T : Stored => _schema.Family<string, T>(template, new StoredCodec<T>(contract), scope);
+        where T : Stored => _schema.Table<string, T>(template, new StoredCodec<T>(contract), scope);
 
     private KeyFamily<TId, T> Paths<TId, T>(
         string template, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> contract,
         KeyScope scope = KeyScope.Owned)
         where TId : struct, IKeyPath<TId>
-        where T : Stored => _schema.Family<TId, T>(template, new StoredCodec<T>(contract), scope);
+        where T : Stored => _schema.Table<TId, T>(template, new StoredCodec<T>(contract), scope);
 }

@@ -97,7 +97,6 @@ internal sealed record OptimistInfo(TableName Target, string Position, string Be
     public ImmutableArray<string> Ddls { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Its schema after each of them.</summary>
-    [JsonConverter(typeof(OneOrMany))]
     public ImmutableArray<string> After { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Whether the target has no row of the table, so that no value of it can be lost.</summary>

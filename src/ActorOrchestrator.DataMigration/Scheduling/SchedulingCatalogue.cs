@@ -9,7 +9,7 @@ internal static class SchedulingCatalogue
             "AO-SCH-4003",
             "A worker of this name is online at a different address.",
             "Two processes use one name.",
-            "Choose another name, or stop the other process. A leader of 0.2.0 also needs `ao dm worker remove`."),
+            "Choose another name, or stop the other process."),
         new(
             "AO-SCH-4004",
             "There is no such worker.",

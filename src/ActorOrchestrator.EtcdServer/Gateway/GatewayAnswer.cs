@@ -26,7 +26,7 @@ internal static class GatewayAnswer
     {
         Begin(exchange, GrpcStatusCode.OK);
         using var output = new Utf8JsonWriter(exchange.Output, Options);
-        ProtoJsonWriter.Write(output, message);
+        ProtoJson.Write(output, message);
     }
 
     /// <summary>Answers with an error.</summary>

@@ -80,7 +80,7 @@ internal sealed class GatewayStream(
         }
 
         figures.Sent(served);
-        _lines.Add("result", json => ProtoJsonWriter.Write(json, reply.ToMessage(served.Method.ResponseReader)));
+        _lines.Add("result", json => ProtoJson.Write(json, reply.ToMessage(served.Method.ResponseReader)));
     }
 
     /// <inheritdoc/>
@@ -117,11 +117,11 @@ internal sealed class GatewayStream(
 
     // Nothing is an object without fields, for a method that needs one. What is no object is the parser's to refuse.
     private IMessage? ReadLast(in ReadOnlySequence<byte> rest) =>
-        ProtoJsonReader.IsBlank(rest) && served.Method.RequestStreams ? null : Parse(rest);
+        ProtoJson.IsBlank(rest) && served.Method.RequestStreams ? null : Parse(rest);
 
     private IMessage Parse(in ReadOnlySequence<byte> json)
     {
         figures.Received(served);
-        return Request = ProtoJsonReader.Read(json, served.Method.RequestReader);
+        return Request = ProtoJson.Read(json, served.Method.RequestReader);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace ActorOrchestrator.MySql.Files;
@@ -63,7 +64,7 @@ internal static partial class SecretReferences
     {
         try
         {
-            using var reader = new StreamReader(Path.GetFullPath(path, Path.GetFullPath(folder)));
+            using var reader = new StreamReader(Path.GetFullPath(path, Path.GetFullPath(folder)), FileText.Strict);
             char[] text = new char[maxCharacters + 1];
             int length = reader.ReadBlock(text);
             if (length > maxCharacters)
@@ -72,6 +73,12 @@ internal static partial class SecretReferences
             }
 
             return new string(text, 0, length).TrimEnd('\r', '\n');
+        }
+        catch (DecoderFallbackException)
+        {
+#pragma warning disable MA0054 // The cause quotes bytes of the secret.
+            throw new IOException($"{path} {FileText.Problem} {FileText.Fix}");
+#pragma warning restore MA0054
         }
         catch (Exception failure) when (failure is UnauthorizedAccessException or ArgumentException)
         {

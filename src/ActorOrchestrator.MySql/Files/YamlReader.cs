@@ -4,7 +4,7 @@ using YamlDotNet.Core.Events;
 
 namespace ActorOrchestrator.MySql.Files;
 
-/// <summary>Reads the YAML of source, task and feed files. Pure.</summary>
+/// <summary>Reads the YAML of source, task and feed files, and of etcd's configuration. Pure.</summary>
 /// <remarks>
 /// <para>It takes anchors, aliases and merge keys, which DM's files use. It refuses what YAML would drop in silence:
 /// <c>!Winter</c> is a tag and <c>&amp;Winter</c> an anchor, each of an empty value. Its messages repeat neither, since
@@ -27,13 +27,14 @@ internal sealed partial class YamlReader
     private readonly List<Anchor> _emptyAnchors = [];
     private readonly string _text;
     private readonly int _maxCharacters;
+    private readonly bool _asEtcd;
     private readonly Parser _parser;
     private long _values;
     private long _characters;
     private int _deepest;
 
-    private YamlReader(string text, int maxCharacters) =>
-        (_text, _maxCharacters, _parser) = (text, maxCharacters, new Parser(new StringReader(text)));
+    private YamlReader(string text, int maxCharacters, bool asEtcd) =>
+        (_text, _maxCharacters, _asEtcd, _parser) = (text, maxCharacters, asEtcd, new Parser(new StringReader(text)));
 
     /// <summary>Behind a key: a comment that does not look like one, since no blank follows its sign.</summary>
     [GeneratedRegex(@"\G[ \t]*:[ \t]+#(?![ \t]+\S)", RegexOptions.None, 1_000)]
@@ -41,10 +42,11 @@ internal sealed partial class YamlReader
 
     /// <param name="text">One document, which is a mapping.</param>
     /// <param name="maxCharacters">The limit of all names and values together.</param>
+    /// <param name="asEtcd">Whether the document may be empty, and the last of two equal keys counts.</param>
     /// <exception cref="YamlFormatException">It is something else.</exception>
-    public static YamlMapping Read(string text, int maxCharacters)
+    public static YamlMapping Read(string text, int maxCharacters, bool asEtcd = false)
     {
-        var reader = new YamlReader(text, maxCharacters);
+        var reader = new YamlReader(text, maxCharacters, asEtcd);
         try
         {
             return reader.ReadDocument();
@@ -106,6 +108,11 @@ internal sealed partial class YamlReader
         if (_emptyAnchors.Find(anchor => !anchor.IsUsed) is { } lost)
         {
             throw new YamlFormatException(lost.Node.Place, "has an anchor (&) without a value.", UseQuotes);
+        }
+
+        if (_asEtcd && documents.TrueForAll(one => one is YamlScalar { Text: "" }))
+        {
+            return new YamlMapping(default, []);
         }
 
         if (documents is not [YamlMapping root, ..] || documents.Skip(1).Any(one => one is not YamlScalar { Text: "" }))
@@ -195,7 +202,7 @@ internal sealed partial class YamlReader
     private YamlMapping ReadMapping(TextPlace place, int depth)
     {
         HashSet<string> names = new(StringComparer.Ordinal);
-        List<YamlField> own = [];
+        OrderedDictionary<string, YamlField> own = new(StringComparer.Ordinal);
         List<YamlField> merged = [];
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
@@ -207,7 +214,7 @@ internal sealed partial class YamlReader
             }
 
             var name = (YamlScalar)ReadNode(depth + 1);
-            if (!names.Add(name.Text))
+            if (!names.Add(name.Text) && !_asEtcd)
             {
                 throw new YamlFormatException(
                     name.Place, $"is not valid YAML: Duplicate key '{name.Text}'.", "Keep one of them.");
@@ -226,11 +233,12 @@ internal sealed partial class YamlReader
             }
             else
             {
-                own.Add(new YamlField(name.Place, name.Text, value));
+                own[name.Text] = new YamlField(name.Place, name.Text, value);
             }
         }
 
-        return new YamlMapping(place, [.. own.Concat(merged).DistinctBy(one => one.Name, StringComparer.Ordinal)]);
+        return new YamlMapping(
+            place, [.. own.Values.Concat(merged).DistinctBy(one => one.Name, StringComparer.Ordinal)]);
     }
 
     private void Count(TextPlace place, long values, long characters, int depth)

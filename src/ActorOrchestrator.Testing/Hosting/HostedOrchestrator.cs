@@ -59,7 +59,7 @@ internal sealed class HostedOrchestrator : IDisposable
     public async Task<bool> HasJoinedAsync(IEtcdClient etcd)
     {
         // In an upgrade, a member offers nothing until the older ones have left.
-        EtcdKey key = Setting.Options is { Jobs.Count: > 0, SchemaVersion: 1 }
+        EtcdKey key = Setting.Options is { Jobs.Count: > 0, Advanced.SchemaVersion: 1 }
             ? new JobKeys(Setting.Reserved.Root).Offers.At(Setting.MemberId).Key
             : Setting.MemberKey;
         return (await etcd.Kv.GetAsync(KeyRange.Single(key.Bytes)).ConfigureAwait(false)).Kvs.Count > 0;

@@ -149,13 +149,13 @@ public sealed class TestHost
         options.UseEtcd(_client).MemberId = Name;
 
         // These spare a real etcd, or wait for a process that may still act. Here they would only stall the test.
-        options.RestartInterval = TimeSpan.FromMilliseconds(10);
-        options.CampaignRate = 100;
-        options.TakeoverDelay = TimeSpan.Zero;
+        options.Advanced.RestartInterval = TimeSpan.FromMilliseconds(10);
+        options.Advanced.CampaignRate = 100;
+        options.Advanced.TakeoverDelay = TimeSpan.Zero;
         options.FindsCrashingJobs = false;
 
         // The exit code of the process belongs to the tests.
-        options.StopHostOnFailure = false;
+        options.Advanced.StopHostOnFailure = false;
         orchestrator.SharesProcess = true;
         var hosted = new HostedOrchestrator(orchestrator, instruments);
         ImmutableInterlocked.Update(ref _orchestrators, all => all.Add(hosted));

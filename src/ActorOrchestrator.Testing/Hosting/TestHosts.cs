@@ -394,7 +394,7 @@ public sealed class TestHosts : IAsyncDisposable
             from orchestrator in host.Orchestrators
             from one in orchestrator.Setting.Options.Jobs
             where one.Name.Equals(kind ?? one.Name, StringComparison.Ordinal)
-            select (Root: orchestrator.Setting.Root.Text, orchestrator.Setting.Options.ReservedPath, one.Name);
+            select (Root: orchestrator.Setting.Root.Text, orchestrator.Setting.Options.Advanced.ReservedPath, one.Name);
         List<JobStatus> found = [];
         foreach ((string root, string reserved, string name) in kinds.Distinct())
         {

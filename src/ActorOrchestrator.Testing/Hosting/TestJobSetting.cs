@@ -18,7 +18,7 @@ internal static class TestJobSetting
     public static OrchestratorSetting Of(IJob job, Func<ActorSystem?> system) => new()
     {
         Name = "test",
-        Options = new OrchestratorOptions { Root = KeyPrefix.Of("/test/") },
+        Options = new OrchestratorOptions { Advanced = { Root = KeyPrefix.Of("/test/") } },
         MemberId = job.MemberId,
         Version = "",
         Etcd = null!, // Their owner sends their requests.

@@ -62,7 +62,7 @@ internal static class Subjects
 
     private static Subject Of(IEtcdClient etcd, KeyPrefix root, OrchestratorOptions members, WebOptions options)
     {
-        var reserved = new ReservedKeys(root, members.ReservedPath);
+        var reserved = new ReservedKeys(root, members.Advanced.ReservedPath);
         KeyPrefix[] moduleRoots = [.. options.Modules.Select(module => module.RootOf(root)).OfType<KeyPrefix>()];
         KeyPrefix[] companions = options.HasCompanion ? [.. moduleRoots.Where(other => other != root)] : [];
         string[] wanted =
@@ -75,11 +75,11 @@ internal static class Subjects
         {
             Etcd = etcd,
             Root = root,
-            ReservedPath = members.ReservedPath,
-            Election = KeyRange.Prefix($"{members.Election ?? reserved.Election}/"),
-            MembersPath = members.Members ?? reserved.Members,
+            ReservedPath = members.Advanced.ReservedPath,
+            Election = KeyRange.Prefix($"{members.Advanced.Election ?? reserved.Election}/"),
+            MembersPath = members.Advanced.Members ?? reserved.Members,
             Resigned = reserved.Resigned.Bytes,
-            Codec = members.MemberCodec,
+            Codec = members.Advanced.MemberCodec,
             Modules = options.Modules,
             Companion = companions is [var companion, ..] ? Of(etcd, companion, new WebOptions()) : null,
             KeyPrefixes =

@@ -33,7 +33,7 @@ public interface IDelivery
     /// <summary>Fires when the handler should give up: after <see cref="JobOptions.DeliveryTimeout"/>, when an operator
     /// discards the command, when a stopping job has used half of its <see cref="JobOptions.StopTimeout"/>, and with
     /// <see cref="IJob.Lost"/>. Pass it to everything that the handler waits for.</summary>
-    CancellationToken CancellationToken => CancellationToken.None;
+    CancellationToken CancellationToken { get; }
 }
 
 /// <summary>A durable command or a reminder, as the actor of a job receives it.</summary>

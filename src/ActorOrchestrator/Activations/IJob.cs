@@ -62,7 +62,7 @@ public interface IJob<out TValue> : IJob
     /// AO-JOB-0302 or AO-JOB-0320: a message is too large, or is not registered.</exception>
     /// <exception cref="InvalidOperationException">The delivery was acknowledged before, or another instance has
     /// received it.</exception>
-    Task CommitAsync(JobChanges changes) => throw new NotSupportedException($"{GetType().Name} has no inbox.");
+    Task CommitAsync(JobChanges changes);
 
     /// <summary>For a job that is a method: waits for its next durable command or reminder. That comes only after the
     /// previous one was acknowledged. If the method throws before it acknowledges, the delivery has failed.</summary>
@@ -75,7 +75,7 @@ public interface IJob<out TValue> : IJob
     ///     await job.SaveAsync(balance += ((Charge)delivery.Message).Cents, acknowledge: delivery);
     /// }
     /// </code></example>
-    Task<IDelivery?> ReceiveAsync() => throw new NotSupportedException($"{GetType().Name} has no inbox.");
+    Task<IDelivery?> ReceiveAsync();
 }
 
 /// <summary>A job that saves its progress.</summary>
@@ -93,7 +93,7 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
 
     /// <summary>The last checkpoint that etcd has accepted; <see cref="Checkpoint"/> until this instance saves. A child
     /// actor that Akka restarts within the instance resumes from this one.</summary>
-    TCheckpoint? LastCheckpoint => Checkpoint;
+    TCheckpoint? LastCheckpoint { get; }
 
     /// <summary>Stores the progress, and completes when etcd has it. It waits while etcd is unavailable.</summary>
     /// <remarks>Of saves that wait together, only the last is written. A graceful stop writes those that were not
@@ -114,6 +114,5 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
     /// <summary>Stores the progress, an acknowledgement, commands for other jobs and reminders, in one transaction.
     /// </summary>
     /// <inheritdoc cref="IJob{TValue}.CommitAsync" path="/exception"/>
-    Task SaveAsync(TCheckpoint checkpoint, JobChanges changes) =>
-        throw new NotSupportedException($"{GetType().Name} has no inbox.");
+    Task SaveAsync(TCheckpoint checkpoint, JobChanges changes);
 }

@@ -21,7 +21,7 @@ internal sealed partial class CampaignLoop
         }
         else
         {
-            _carrier.Remind<TakeoverDue>(_setting.Options.TakeoverDelay);
+            _carrier.Remind<TakeoverDue>(_setting.Options.Advanced.TakeoverDelay);
         }
     }
 

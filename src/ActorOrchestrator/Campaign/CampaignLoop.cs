@@ -151,7 +151,7 @@ internal sealed partial class CampaignLoop : Loop
             _phase = Phase.GivingBack;
             _client.Resign(won, _setting.Reserved.Resigned);
         }
-        else if (_setting.Options.TakeoverDelay > TimeSpan.Zero)
+        else if (_setting.Options.Advanced.TakeoverDelay > TimeSpan.Zero)
         {
             _phase = Phase.TakingOver;
             if (won.ReadAtWin is { } read)

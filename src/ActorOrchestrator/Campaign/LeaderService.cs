@@ -7,9 +7,9 @@ namespace ActorOrchestrator;
 /// <remarks>
 /// <para>
 /// <b>Handover.</b> A leader that resigns, or whose host stops, releases the leadership when the service has ended or
-/// <see cref="OrchestratorOptions.ResignDrain"/> has elapsed. A leader that has lost contact with etcd cannot be waited
-/// for: the next one may start while this service is still stopping. Use the fencing token for work that must never be
-/// done twice.
+/// <see cref="AdvancedOrchestratorOptions.ResignDrain"/> has elapsed. A leader that has lost contact with etcd cannot
+/// be waited for: the next one may start while this service is still stopping. Use the fencing token for work that must
+/// never be done twice.
 /// </para>
 /// <para>
 /// <b>Failure.</b> An exception from <see cref="LeadAsync"/> stops the host, as with any background service, and

@@ -40,8 +40,8 @@ internal sealed class SessionLoop : Loop
         SessionOptions options = new()
         {
             Ttl = spec.Ttl,
-            Margin = spec.IsMember ? _setting.Options.LeaseMargin : null,
-            Call = new CallOptions { Deadline = _setting.Options.RequestTimeout },
+            Margin = spec.IsMember ? _setting.Options.Advanced.LeaseMargin : null,
+            Call = new CallOptions { Deadline = _setting.Options.Advanced.RequestTimeout },
         };
         _client = new SessionClient(
             _setting.Etcd, options, spec.IsMember ? _setting.MemberKey : null, carrier.Self)

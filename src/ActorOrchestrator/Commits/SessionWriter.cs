@@ -66,7 +66,8 @@ internal sealed class SessionWriter(
         {
             try
             {
-                var call = new CallOptions { Deadline = _setting.Options.RequestTimeout, EndsAtElection = true };
+                var call =
+                    new CallOptions { Deadline = _setting.Options.Advanced.RequestTimeout, EndsAtElection = true };
                 TxnResponse answer =
                     await _setting.Etcd.Kv.TxnAsync(RequestOf(batch), call, closed).ConfigureAwait(false);
                 if (answer.Succeeded)

@@ -5,8 +5,8 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Commits;
 
 /// <summary>Lets small transactions of concurrent callers share a request. Thread-safe.</summary>
-/// <param name="marker">Put by each request that may write. etcd looks for puts only at the top of a request when it
-/// enforces its quota.</param>
+/// <param name="marker">Put by each request that may write. Before 3.5.33, 3.6.14 and 3.7.1, etcd looks for puts
+/// only at the top of a request when it enforces its quota. Later releases also count nested ones.</param>
 /// <param name="continuations">Where callers continue.</param>
 internal sealed class SharedTxnClient(ICommitStore store, EtcdKey marker, TaskCreationOptions continuations)
 {

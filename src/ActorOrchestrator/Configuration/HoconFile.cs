@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Unicode;
 using ActorOrchestrator.Context.Options;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
@@ -11,6 +10,9 @@ namespace ActorOrchestrator.Configuration;
 internal static class HoconFile
 {
     public const string Root = "actororchestrator";
+
+    private static readonly UTF8Encoding StrictUtf8 =
+        new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     /// <param name="path">As it was given; messages repeat it.</param>
     /// <param name="orchestrator">Its name.</param>
@@ -30,65 +32,35 @@ internal static class HoconFile
 
         try
         {
-            string text = Decode(File.ReadAllBytes(file)) + "\n";
-            var keys = new HoconKeys(text);
-            OptionNode[] nodes =
-            [
-                .. Nodes(ConfigurationFactory.ParseString(text), key => source with { Line = keys.LineOf(key) }),
-            ];
+            // Akka's parser overlooks a sign that is the last letter.
+            string text = File.ReadAllText(file, StrictUtf8) + "\n";
+            OptionNode[] nodes = [.. Nodes(ConfigurationFactory.ParseString(text, RefuseInclude), source)];
             RequireSection(nodes, orchestrator, source, faults);
             return [.. OptionNode.Lines(nodes, orchestrator, reactors)];
         }
         catch (Exception fault) when (fault is ConfigurationException or FormatException or IOException
-            or UnauthorizedAccessException)
+            or UnauthorizedAccessException or DecoderFallbackException)
         {
-            faults.Add(new OptionFault("AO-CFG-0007", $"{path} cannot be read: {fault.Message}", source));
+            string why = fault is DecoderFallbackException ? "It is not UTF-8. Save it as UTF-8." : fault.Message;
+            faults.Add(new OptionFault("AO-CFG-0007", $"{path} cannot be read: {why}", source));
             return [];
-        }
-    }
-
-    // Else letters that an editor has saved in another way become "�" without a word.
-    private static string Decode(byte[] file)
-    {
-        var strict = new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
-        using var reader = new StreamReader(new MemoryStream(file), strict);
-        try
-        {
-            return reader.ReadToEnd();
-        }
-        catch (DecoderFallbackException foreign)
-        {
-            ReadOnlySpan<byte> bytes = file;
-            int line = 1;
-            foreach (Range part in bytes.Split((byte)'\n'))
-            {
-                if (!Utf8.IsValid(bytes[part]))
-                {
-                    break;
-                }
-
-                line++;
-            }
-
-            throw new FormatException($"Line {line} is not UTF-8. Save the file in that encoding.", foreign);
         }
     }
 
     /// <summary>The keys of HOCON that Akka.NET has parsed.</summary>
     /// <param name="config">Null if there is none.</param>
-    /// <param name="find">Says where a key stands.</param>
-    public static IEnumerable<OptionNode> Nodes(Config? config, Func<ImmutableArray<string>, OptionSource> find) =>
-        Nodes(config?.Root, [], find);
+    /// <param name="source">Where it comes from.</param>
+    public static IEnumerable<OptionNode> Nodes(Config? config, OptionSource source) => Nodes(config?.Root, source);
 
     // Read when asked for: a substitution can make a section that contains itself.
-    private static IEnumerable<OptionNode> Nodes(
-        HoconValue? section, ImmutableArray<string> above, Func<ImmutableArray<string>, OptionSource> find) =>
+    private static IEnumerable<OptionNode> Nodes(HoconValue? section, OptionSource source) =>
         from item in section?.GetObject()?.Items ?? []
-        let path = above.Add(item.Key)
-        let source = find(path)
         select new OptionNode(
             item.Key, item.Value.GetString(), source,
-            item.Value.IsArray() ? [new OptionNode("0", null, source, [])] : Nodes(item.Value, path, find));
+            item.Value.IsArray() ? [new OptionNode("0", null, source, [])] : Nodes(item.Value, source));
+
+    private static HoconRoot RefuseInclude(string file) =>
+        throw new FormatException("It has an include, which is not read. Pass both files to WithHocon.");
 
     // Who names a file wants it to count.
     private static void RequireSection(

@@ -52,7 +52,7 @@ internal static class JobRules
 
         // Whichever were chosen silently, adding the first reactor or the first job would move the election, and the
         // processes of a rolling update would not know of each other.
-        if (options is { HasJobs: true, Root: null, Reactors: [var first, ..] }
+        if (options is { HasJobs: true, Advanced.Root: null, Reactors: [var first, ..] }
             && !first.Prefix.Text.Equals($"/{name}/", StringComparison.Ordinal))
         {
             yield return new OptionFault(

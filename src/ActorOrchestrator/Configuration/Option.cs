@@ -8,16 +8,18 @@ namespace ActorOrchestrator.Configuration;
 internal sealed class Option
 {
     private readonly PropertyInfo _property;
+    private readonly Func<object, object> _ownerIn;
     private readonly Type _type;
 
-    private Option(PropertyInfo property, OptionKind kind, object defaults)
+    private Option(PropertyInfo property, OptionKind kind, object defaults, Func<object, object> ownerIn)
     {
         _property = property;
+        _ownerIn = ownerIn;
         _type = TypeOf(property);
         Kind = kind;
         Key = OptionText.Kebab(property.Name);
         Allowed = property.GetCustomAttribute<AllowedAttribute>();
-        Default = property.GetValue(defaults);
+        Default = Get(defaults);
     }
 
     /// <summary>Of the property.</summary>
@@ -34,18 +36,24 @@ internal sealed class Option
     /// <summary>Null if it follows from others.</summary>
     public object? Default { get; }
 
-    /// <summary>The options of a class, in its order; those that only code can set are left out.</summary>
-    public static ImmutableArray<Option> Of(object defaults) =>
-    [
-        .. from property in defaults.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance)
-           let kind = KindOf(property)
-           where kind is not null
-           select new Option(property, kind.Value, defaults),
-    ];
+    /// <summary>The options of a class and of its <c>Advanced</c> part; those that only code can set are left out.
+    /// </summary>
+    public static ImmutableArray<Option> Of<T>(T defaults, Func<T, object> advancedOf)
+        where T : notnull
+    {
+        Func<object, object>[] owners = [options => options, options => advancedOf((T)options)];
+        IEnumerable<Option> all =
+            from ownerIn in owners
+            from property in ownerIn(defaults).GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance)
+            let kind = KindOf(property)
+            where kind is not null
+            select new Option(property, kind.Value, defaults, ownerIn);
+        return [.. all.DistinctBy(option => option.Name, StringComparer.Ordinal)];
+    }
 
-    public object? Get(object options) => _property.GetValue(options);
+    public object? Get(object options) => _property.GetValue(_ownerIn(options));
 
-    public void Set(object options, object value) => _property.SetValue(options, value);
+    public void Set(object options, object value) => _property.SetValue(_ownerIn(options), value);
 
     /// <inheritdoc cref="OptionText.Read"/>
     public string? Read(string text, out object value) => OptionText.Read(Kind, _type, text, out value);

@@ -24,7 +24,7 @@ internal static class OptionLayers
         string[] reactors = [.. options.Reactors.Select(reactor => reactor.Name)];
         Apply(EnvironmentLines.Read(variables, name, reactors), options);
         Apply(OptionNode.Lines(HostConfiguration.Read(host, variables), name, reactors), options);
-        Apply(OptionNode.Lines(HoconFile.Nodes(system, _ => SystemSource), name, reactors), options);
+        Apply(OptionNode.Lines(HoconFile.Nodes(system, SystemSource), name, reactors), options);
         foreach (string file in Enumerable.Reverse(options.Files))
         {
             Apply(HoconFile.Read(file, name, reactors, options.Faults), options);

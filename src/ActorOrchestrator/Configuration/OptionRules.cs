@@ -50,12 +50,14 @@ internal static class OptionRules
                 "AO-CFG-0005", $"Several inputs are called {name}. Rename all but one.");
         }
 
-        foreach (int to in options.Migrations.Select(step => step.To).Where(to => to < 1 || to > options.SchemaVersion))
+        foreach (int to in options.Migrations.Select(step => step.To)
+            .Where(to => to < 1 || to > options.Advanced.SchemaVersion))
         {
             yield return new OptionFault(
                 "AO-CFG-0001",
-                $"AddMigration(to: {to}) leads beyond schema-version = {options.SchemaVersion}. "
-                    + $"Allowed: 1 to {options.SchemaVersion}. Set o.Advanced.SchemaVersion = {Math.Max(1, to)}.");
+                $"AddMigration(to: {to}) leads beyond schema-version = {options.Advanced.SchemaVersion}. "
+                    + $"Allowed: 1 to {options.Advanced.SchemaVersion}. "
+                    + $"Set o.Advanced.SchemaVersion = {Math.Max(1, to)}.");
         }
     }
 
@@ -69,24 +71,25 @@ internal static class OptionRules
                 $"is not a segment of a key. Allowed: up to {MemberIdMax} printable characters without \"/\".");
         }
 
-        if (options.BuildId is { Length: > BuildIdMax } build)
+        if (options.Advanced.BuildId is { Length: > BuildIdMax } build)
         {
             yield return Fault(
-                options, nameof(options.BuildId), build, "AO-CFG-0001",
+                options, nameof(options.Advanced.BuildId), build, "AO-CFG-0001",
                 $"is too long. Allowed: up to {BuildIdMax} characters.");
         }
 
-        string[] reserved = options.ReservedPath.Split('/');
-        if (reserved.Length > ReservedSegmentsMax || reserved.Contains("") || HasControl(options.ReservedPath))
+        string[] reserved = options.Advanced.ReservedPath.Split('/');
+        if (reserved.Length > ReservedSegmentsMax || reserved.Contains("") || HasControl(options.Advanced.ReservedPath))
         {
             yield return Fault(
-                options, nameof(options.ReservedPath), options.ReservedPath, "AO-CFG-0003",
+                options, nameof(options.Advanced.ReservedPath), options.Advanced.ReservedPath, "AO-CFG-0003",
                 $"is not a path below a prefix. Allowed: 1 to {ReservedSegmentsMax} segments, as in \"__ao__\".");
         }
 
         foreach ((string name, string? path) in new[]
         {
-            (nameof(options.Election), options.Election), (nameof(options.Members), options.Members),
+            (nameof(options.Advanced.Election), options.Advanced.Election),
+            (nameof(options.Advanced.Members), options.Advanced.Members),
         })
         {
             if (path is not null && (path.Length < 2 || path.EndsWith('/') || KeyPrefix.FaultOf(path) is not null))
@@ -100,10 +103,12 @@ internal static class OptionRules
 
     private static IEnumerable<OptionFault> Prefixes(OrchestratorOptions options) =>
         from reactor in options.Reactors
-        where !reactor.IsBuiltIn && reactor.Prefix.Text.Contains($"/{options.ReservedPath}/", StringComparison.Ordinal)
+        where !reactor.IsBuiltIn
+            && reactor.Prefix.Text.Contains($"/{options.Advanced.ReservedPath}/", StringComparison.Ordinal)
         select new OptionFault(
             "AO-CFG-0004",
-            $"The prefix {reactor.Prefix} of {reactor.Name} lies in {options.ReservedPath}, which belongs to the "
+            $"The prefix {reactor.Prefix} of {reactor.Name} lies in {options.Advanced.ReservedPath}, "
+                + "which belongs to the "
                 + "orchestrator. Use another prefix, or another o.Advanced.ReservedPath.");
 
     private static OptionFault Fault(OrchestratorOptions options, string name, string value, string code, string text)

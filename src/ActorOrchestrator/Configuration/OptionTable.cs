@@ -6,7 +6,9 @@ internal static class OptionTable
     /// <summary>Below it stand the reactors.</summary>
     public const string Reactors = "reactors";
 
-    public static ImmutableArray<Option> OfOrchestrator { get; } = Option.Of(new OrchestratorOptions());
+    public static ImmutableArray<Option> OfOrchestrator { get; } =
+        Option.Of(new OrchestratorOptions(), options => options.Advanced);
 
-    public static ImmutableArray<Option> OfReactor { get; } = Option.Of(new ReactorOptions());
+    public static ImmutableArray<Option> OfReactor { get; } =
+        Option.Of(new ReactorOptions(), options => options.Advanced);
 }

@@ -23,7 +23,7 @@ internal sealed class OrchestratorOptionsValidator(IServiceProviderIsService? se
                 .Concat(OptionBounds.FaultsOf(options, options.Sources, OptionTable.OfOrchestrator))
                 .Concat(options.Reactors.SelectMany(reactor => OptionBounds.FaultsOf(
                     reactor.Options, reactor.Options.Sources, OptionTable.OfReactor, $"reactors.{reactor.Name}.")))
-                .OrderBy(fault => fault.Source?.Name, StringComparer.Ordinal).ThenBy(fault => fault.Source?.Line),
+                .OrderBy(fault => fault.Source?.Name, StringComparer.Ordinal),
         ];
         return faults.Length == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail(
             $"Configuration of orchestrator \"{name}\" is not usable ({Count(faults.Length)}):"

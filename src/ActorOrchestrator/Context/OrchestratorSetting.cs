@@ -29,11 +29,12 @@ internal sealed record OrchestratorSetting
         init
         {
             _options = value;
-            Root = value.Root ?? value.Reactors[0].Prefix;
-            Reserved = new ReservedKeys(Root, value.ReservedPath);
-            CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
+            Root = value.Advanced.Root ?? value.Reactors[0].Prefix;
+            Reserved = new ReservedKeys(Root, value.Advanced.ReservedPath);
+            CampaignPace =
+                new TokenBucket(value.Advanced.CampaignBurst, TimeSpan.FromSeconds(1 / value.Advanced.CampaignRate));
             Envelopes = new Envelopes(value.Messages, value.DefaultCodecs);
-            RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
+            RestartPace = new TokenBucket(value.Advanced.RestartBurst, value.Advanced.RestartInterval);
         }
     }
 
@@ -111,9 +112,9 @@ internal sealed record OrchestratorSetting
     /// <summary>Of new sessions: a sick process must not hammer the store, even if its root is restarted.</summary>
     public TokenBucket RestartPace { get; private init; } = null!;
 
-    public string ElectionName => Options.Election ?? Reserved.Election;
+    public string ElectionName => Options.Advanced.Election ?? Reserved.Election;
 
-    public string MembersPath => Options.Members ?? Reserved.Members;
+    public string MembersPath => Options.Advanced.Members ?? Reserved.Members;
 
     public EtcdKey MemberKey => EtcdKey.Of($"{MembersPath}/{IdText.Escape(MemberId)}");
 
@@ -138,21 +139,21 @@ internal sealed record OrchestratorSetting
 
     /// <summary>How long a forwarded command waits for a leader. Unless the application has chosen a timeout, that
     /// outlasts the death of a leader.</summary>
-    public TimeSpan ForwardTimeout => Options.Sources.Of(nameof(Options.AskTimeout)) is null
-        ? Options.SessionTtl + Options.TakeoverDelay + Options.AskTimeout
-        : Options.AskTimeout / 2;
+    public TimeSpan ForwardTimeout => Options.Sources.Of(nameof(Options.Advanced.AskTimeout)) is null
+        ? Options.SessionTtl + Options.Advanced.TakeoverDelay + Options.Advanced.AskTimeout
+        : Options.Advanced.AskTimeout / 2;
 
     /// <summary>How long the sender of a command waits. One that may be forwarded needs time to be withdrawn, too.
     /// </summary>
     public TimeSpan TimeoutOf(object command) =>
         command is OrchestratorProtocol.Submit { Groups: { IsDefault: false } and [{ IsAsked: true }] }
             or OrchestratorProtocol.SendInput
-            ? ForwardTimeout + (Options.AskTimeout / 2)
-            : Options.AskTimeout;
+            ? ForwardTimeout + (Options.Advanced.AskTimeout / 2)
+            : Options.Advanced.AskTimeout;
 
     /// <summary>What this member says of itself.</summary>
-    public ByteString MemberValue(string incarnation) => Options.MemberCodec.Encode(
-        new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow())
+    public ByteString MemberValue(string incarnation) => Options.Advanced.MemberCodec.Encode(
+        new MemberInfo(MemberId, Options.Advanced.Address, Version, incarnation, Time.GetUtcNow())
         {
             ActorAddress = ActorAddress,
         });
@@ -172,5 +173,6 @@ internal sealed record OrchestratorSetting
 
     /// <summary>The leader that a candidate key shows.</summary>
     public LeaderInfo LeaderOf(KeyValue kv) =>
-        new(MemberOf(kv, Options.MemberCodec), new FenceToken(new EtcdKey(kv.Key), kv.CreateRevision, kv.Lease));
+        new(MemberOf(kv, Options.Advanced.MemberCodec),
+            new FenceToken(new EtcdKey(kv.Key), kv.CreateRevision, kv.Lease));
 }

@@ -133,8 +133,8 @@ public static class ActorOptionsExtensions
     /// a proxy that passes messages on to it, and its first reply to each back.</summary>
     /// <remarks>
     /// <para>Its constructor can ask for an <see cref="IJob"/>, and for services. Before the leadership is given up it
-    /// gets <see cref="StopJob"/>, and has <see cref="OrchestratorOptions.ResignDrain"/> to end. If it throws or stops
-    /// earlier, it is restarted. For options, labels or a checkpoint, use <c>AddSingleton</c>.</para>
+    /// gets <see cref="StopJob"/>, and has <see cref="AdvancedOrchestratorOptions.ResignDrain"/> to end. If it throws
+    /// or stops earlier, it is restarted. For options, labels or a checkpoint, use <c>AddSingleton</c>.</para>
     /// <para>If a message is not delivered, or may have been lost on its way, its sender gets a
     /// <see cref="Status.Failure"/> with a <see cref="JobException"/>, which an <c>Ask</c> throws.</para>
     /// </remarks>

@@ -26,7 +26,7 @@ public static class ActorOrchestratorExtensions
     /// </para>
     /// <para>
     /// When the host stops, the web server and the services that were added later stop first, and can still use the
-    /// orchestrator; see <see cref="OrchestratorOptions.DrainDelay"/>. A drain that is cut off sets
+    /// orchestrator; see <see cref="AdvancedOrchestratorOptions.DrainDelay"/>. A drain that is cut off sets
     /// <see cref="Environment.ExitCode"/> to 6.
     /// </para>
     /// </remarks>

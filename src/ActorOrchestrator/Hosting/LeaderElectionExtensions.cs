@@ -16,7 +16,7 @@ public static class LeaderElectionExtensions
     /// </remarks>
     /// <param name="services">The container.</param>
     /// <param name="name">Letters, digits and hyphens. Its keys are below <c>/{name}/</c>, unless
-    /// <see cref="OrchestratorOptions.Root"/> is set.</param>
+    /// <see cref="AdvancedOrchestratorOptions.Root"/> is set.</param>
     /// <param name="configure">Chooses etcd.</param>
     /// <example><code>
     /// services.AddLeaderElection("billing", o => o.UseEtcd("http://127.0.0.1:2379"));
@@ -28,9 +28,9 @@ public static class LeaderElectionExtensions
         services.AddActorOrchestrator(name, options =>
         {
             configure(options);
-            options.Root ??= KeyPrefix.Of($"/{name}/");
-            options.AddReactor("leader", options.Root, static () => new Standing(), configure: static reactor =>
-                reactor.IdleTickInterval = Timeout.InfiniteTimeSpan);
+            options.Advanced.Root ??= KeyPrefix.Of($"/{name}/");
+            options.AddReactor("leader", options.Advanced.Root, static () => new Standing(), configure: reactor =>
+                reactor.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan);
         });
         services.AddKeyedSingleton(
             name, static (provider, key) => provider.GetRequiredKeyedService<IOrchestrator>(key).Leadership);

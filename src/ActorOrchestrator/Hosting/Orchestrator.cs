@@ -272,7 +272,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     {
         OrchestratorOptionsValidator.Require(Name, options, _services);
         _services?.GetService<TestHook>()?.Invoke(this, options, _instruments);
-        options.BuildId ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
+        options.Advanced.BuildId ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
         ScheduleKind.AddTo(options, () => Setting);
         JobDefaults.Apply(options, Name, () => Setting, () => new JobCleanupClient(Setting));
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
@@ -302,12 +302,13 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     // A mirror has a name among the reactors, and no ticks.
     private TimeSpan SlowTickOf(string reactor) => Setting.Options.Reactors
-        .Find(one => one.Name.Equals(reactor, StringComparison.Ordinal))?.Options.SlowTick ?? TimeSpan.MaxValue;
+        .Find(one => one.Name.Equals(reactor, StringComparison.Ordinal))?.Options.Advanced.SlowTick
+        ?? TimeSpan.MaxValue;
 
     private void Fail(string code, string reason, int exit)
     {
         Failure = (code, reason);
-        if (Setting.Options.StopHostOnFailure && _services?.GetService<IHostApplicationLifetime>() is { } life)
+        if (Setting.Options.Advanced.StopHostOnFailure && _services?.GetService<IHostApplicationLifetime>() is { } life)
         {
             Environment.ExitCode = exit;
             life.StopApplication();

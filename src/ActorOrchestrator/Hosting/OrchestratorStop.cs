@@ -8,8 +8,8 @@ namespace ActorOrchestrator.Hosting;
 /// <remarks>
 /// A host stops its services one after the other, the web server first. The drain begins when it is the orchestrator's
 /// turn, so requests that are under way still find a working member. One open stream could keep the web server busy
-/// until the process is killed, so the drain begins after <see cref="OrchestratorOptions.DrainDelay"/> at the latest.
-/// It is bounded by its own timeouts alone: host and actor system both wait for it.
+/// until the process is killed, so the drain begins after <see cref="AdvancedOrchestratorOptions.DrainDelay"/> at the
+/// latest. It is bounded by its own timeouts alone: host and actor system both wait for it.
 /// </remarks>
 internal sealed class OrchestratorStop : IDisposable
 {
@@ -29,7 +29,7 @@ internal sealed class OrchestratorStop : IDisposable
         (_orchestrator, _system, _host) = (orchestrator, system, host);
         _drained = DrainWhenDueAsync();
         TimeSpan never = Timeout.InfiniteTimeSpan;
-        TimeSpan delay = Setting.Options.DrainDelay;
+        TimeSpan delay = Setting.Options.Advanced.DrainDelay;
         _delay = Setting.Time.CreateTimer(_ => _due.TrySetResult(), null, never, never);
         _stopping = host?.ApplicationStopping.Register(() => _delay.Change(delay, never)) ?? default;
 
@@ -44,8 +44,8 @@ internal sealed class OrchestratorStop : IDisposable
 
     // After the reactors' time, the root waits for its trees, and then for its session.
     private TimeSpan Longest =>
-        (Setting.Options.ResignDrain > Setting.Options.DrainTimeout
-            ? Setting.Options.ResignDrain
+        (Setting.Options.Advanced.ResignDrain > Setting.Options.DrainTimeout
+            ? Setting.Options.Advanced.ResignDrain
             : Setting.Options.DrainTimeout)
         + (Limits.StopTimeout * 3);
 

@@ -52,7 +52,8 @@ public static class ReadClient
         ArgumentNullException.ThrowIfNull(family);
         Context.OrchestratorSetting setting = Orchestrator.Behind(orchestrator).Setting;
         Snapshot all = await Snapshot
-            .ReadAsync(setting.Etcd, PrefixOf(family), setting.Reserved, setting.Options.MemberCodec, null, cancel)
+            .ReadAsync(
+                setting.Etcd, PrefixOf(family), setting.Reserved, setting.Options.Advanced.MemberCodec, null, cancel)
             .ConfigureAwait(false);
         return [.. all.Lookups(family).Select(entry => KeyValuePair.Create(entry.Key, entry.Value.OrElse(default!)))];
     }

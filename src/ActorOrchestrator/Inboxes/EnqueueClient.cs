@@ -19,7 +19,7 @@ internal sealed class EnqueueClient(
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
     private const double MaxShareForExistingEntities = 0.9;
 
-    private readonly InboxGate _gate = new(store, layout, time, limits.TotalInboxLimit, continuations);
+    private readonly InboxGate _gate = new(store, layout, time, limits.Advanced.TotalInboxLimit, continuations);
     private long _requests;
 
     private GroupCommitter<Part> Committer => field ?? LazyInitializer.EnsureInitialized(
@@ -84,7 +84,7 @@ internal sealed class EnqueueClient(
         }
 
         Dictionary<JobAddress, InboxTail?> tails = await _gate.PrepareAsync(demands).ConfigureAwait(false);
-        await _gate.CheckSpaceAsync(limits.AssumedQuotaBytes).ConfigureAwait(false);
+        await _gate.CheckSpaceAsync(limits.Advanced.AssumedQuotaBytes).ConfigureAwait(false);
         foreach (Part part in parts)
         {
             JobAddress path = part.Message.To;

@@ -385,7 +385,7 @@ internal sealed class InboxCommit(
         ];
         if (Array.Exists(demands, demand => demand.MaxStoreShare is not null))
         {
-            await gate.CheckSpaceAsync(context.Loop.Setting.Options.AssumedQuotaBytes).ConfigureAwait(false);
+            await gate.CheckSpaceAsync(context.Loop.Setting.Options.Advanced.AssumedQuotaBytes).ConfigureAwait(false);
         }
 
         Dictionary<JobAddress, InboxTail?> tails = await gate.PrepareAsync(demands).ConfigureAwait(false);

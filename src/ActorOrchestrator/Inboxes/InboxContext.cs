@@ -20,7 +20,7 @@ internal sealed class InboxContext(LoopContext loop, ICommitStore store, IInboxL
 
     /// <summary>For the commands and reminders of saves.</summary>
     public InboxGate Gate { get; } = new(
-        store, layout, loop.Setting.Time, HeadroomOfSaves * loop.Setting.Options.TotalInboxLimit,
+        store, layout, loop.Setting.Time, HeadroomOfSaves * loop.Setting.Options.Advanced.TotalInboxLimit,
         loop.Setting.Continuations);
 
     /// <summary>Only the test kit replaces them, because it learns of message types while it runs.</summary>

@@ -18,7 +18,8 @@ internal static class DeclaredJobs
         OrchestratorSetting setting, Func<OrchestratorSetting, JobKind, Task<string?>> findConflict,
         CancellationToken ended)
     {
-        var client = new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations);
+        var client =
+            new JobClient(setting.Etcd, setting.Root, setting.Options.Advanced.ReservedPath, setting.Continuations);
         IEnumerable<(JobKind Kind, string Id, object Value)> declared =
             from kind in setting.Options.Jobs
             from job in kind.Options.Declared

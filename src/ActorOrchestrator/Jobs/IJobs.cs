@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Akka.Actor;
 
 namespace ActorOrchestrator;
@@ -27,30 +26,29 @@ public interface IJobs<in TValue>
     /// <returns>False if it existed. That includes a job that this call has added in an attempt whose answer was lost.
     /// </returns>
     /// <inheritdoc cref="PutAsync" path="/param"/>
-    Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default) => throw Unsupported();
+    Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default);
 
     /// <summary>Waits until a job is <see cref="JobState.Finished"/> or <see cref="JobState.Failed"/>. It keeps waiting
     /// while the job is paused or etcd is unavailable.</summary>
     /// <returns>The final status, with the value and the checkpoint.</returns>
     /// <exception cref="JobException">AO-JOB-0301: there is no such job, or it was deleted meanwhile.</exception>
-    Task<JobStatus> WaitAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+    Task<JobStatus> WaitAsync(string id, CancellationToken cancel = default);
 
     /// <summary>Stops a job gracefully, and starts it again from its checkpoint. It ends a backoff, and also runs a
     /// finished or failed job again. A paused job stays paused.</summary>
-    Task RestartAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+    Task RestartAsync(string id, CancellationToken cancel = default);
 
     /// <summary>Stops a job, deletes its checkpoint, and lets it run again unless it was paused, finished or failed.
     /// Returns when the checkpoint is gone.</summary>
     /// <remarks>The job is paused meanwhile. If the call fails or is cancelled, the job may stay paused.</remarks>
     /// <exception cref="JobException">AO-JOB-0304: the job has not stopped in time, and keeps its checkpoint.
     /// </exception>
-    Task ResetAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+    Task ResetAsync(string id, CancellationToken cancel = default);
 
     /// <summary>Stops a job, replaces its checkpoint, and lets it run again unless it was paused, finished or failed.
     /// </summary>
     /// <inheritdoc cref="ResetAsync(string, CancellationToken)" path="/remarks|/exception"/>
-    Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default);
 
     /// <summary>Stops a job, and then removes it with its checkpoint and its inbox. Returns when it is gone.</summary>
     /// <remarks>A job must not await its own deletion, which waits for it: see <see cref="IJob{TValue}.Finish"/>.
@@ -83,12 +81,12 @@ public interface IJobs<in TValue>
     /// </param>
     /// <param name="cancel">Cancels the read.</param>
     Task<ImmutableArray<JobStatus>> ListPageAsync(
-        int limit, string? afterId = null, CancellationToken cancel = default) => throw Unsupported();
+        int limit, string? afterId = null, CancellationToken cancel = default);
 
     /// <summary>Sends a message to the actor of a job, wherever it runs, and waits for its reply.</summary>
     /// <remarks>It is delivered at most once, and after the earlier messages of this process to that job. While the job
     /// moves or restarts, or its mailbox is full, the message is held for as long as a follower's write would be: 20
-    /// seconds by default. The actor then has <see cref="OrchestratorOptions.AskTimeout"/> to reply.</remarks>
+    /// seconds by default. The actor then has <see cref="AdvancedOrchestratorOptions.AskTimeout"/> to reply.</remarks>
     /// <param name="id">The job.</param>
     /// <param name="message">Its type and that of the reply need <c>AddMessage</c>.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
@@ -102,8 +100,7 @@ public interface IJobs<in TValue>
     /// <param name="timeout">For the delivery and the reply together; up to one day.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <inheritdoc cref="AskAsync{TReply}(string, object, CancellationToken)" path="/exception"/>
-    Task<TReply> AskAsync<TReply>(string id, object message, TimeSpan timeout, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<TReply> AskAsync<TReply>(string id, object message, TimeSpan timeout, CancellationToken cancel = default);
 
     /// <summary>Sends a message without a reply. Completes when it is in the job's mailbox, where it survives restarts,
     /// moves and graceful shutdowns, but not a crash or a lost session; see <see cref="EnqueueAsync"/>.</summary>
@@ -153,8 +150,7 @@ public interface IJobs<in TValue>
     /// <returns>False if the id was repeated, and nothing was stored.</returns>
     /// <exception cref="JobException">AO-JOB-0301: there is no such job. AO-JOB-0330: there is no room. AO-JOB-0305:
     /// etcd has failed, and <see cref="JobException.IsOutcomeUnknown"/> says whether it may be stored.</exception>
-    Task<bool> EnqueueAsync(string jobId, object command, string? id = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<bool> EnqueueAsync(string jobId, object command, string? id = null, CancellationToken cancel = default);
 
     /// <summary>Sets a reminder of a job, in place of one with the same name. When it is due, the job gets it like a
     /// durable command.</summary>
@@ -165,18 +161,16 @@ public interface IJobs<in TValue>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <inheritdoc cref="EnqueueAsync" path="/exception"/>
     Task ScheduleAsync(
-        string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default) =>
-        throw Unsupported();
+        string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default);
 
     /// <summary>Cancels a reminder, also one that is being retried or is a dead letter. A handler that has already
     /// begun completes, but its save does not set the reminder again.</summary>
     /// <returns>False if the job has no reminder with this name.</returns>
-    Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default);
 
     /// <summary>Reads the commands, reminders and dead letters of a job.</summary>
     /// <returns>Null if there is no such job.</returns>
-    Task<InboxStatus?> GetInboxAsync(string jobId, CancellationToken cancel = default) => throw Unsupported();
+    Task<InboxStatus?> GetInboxAsync(string jobId, CancellationToken cancel = default);
 
     /// <summary>Enqueues dead letters again, behind the commands that wait, and resets their attempts.</summary>
     /// <param name="jobId">The job.</param>
@@ -185,35 +179,30 @@ public interface IJobs<in TValue>
     /// reason, which is then delivered in its place.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <returns>How many there were.</returns>
-    Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default);
 
     /// <summary>Deletes dead letters for good. The key may also be that of a waiting command or reminder. If the
     /// handler of that command is running, its token fires and its save is refused.</summary>
     /// <inheritdoc cref="RetryDeadLettersAsync" path="/param|/returns"/>
-    Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default);
 
     /// <summary>Retries the dead letters of all jobs of the kind, except those with <see cref="InboxEntry.IsSaved"/>.
     /// </summary>
     /// <returns>How many were retried.</returns>
-    Task<int> RetryAllDeadLettersAsync(CancellationToken cancel = default) => throw Unsupported();
+    Task<int> RetryAllDeadLettersAsync(CancellationToken cancel = default);
 
     /// <summary>Deletes the dead letters of all jobs of the kind for good.</summary>
     /// <returns>How many there were.</returns>
-    Task<int> DiscardAllDeadLettersAsync(CancellationToken cancel = default) => throw Unsupported();
+    Task<int> DiscardAllDeadLettersAsync(CancellationToken cancel = default);
 
     /// <summary>Ends the backoff of the commands and reminders that wait for a retry: those of one job, or without an
     /// id, those of all jobs of the kind.</summary>
     /// <returns>How many were waiting for a retry.</returns>
-    Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default) => throw Unsupported();
+    Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default);
 
     /// <summary>An actor reference that follows the job wherever it runs, for <c>Tell</c>, <c>Ask</c>, <c>Forward</c>
     /// and <c>PipeTo</c>. The job need not exist yet.</summary>
     /// <remarks>A sender gets the first reply to each message, or a <see cref="Status.Failure"/> with a
     /// <see cref="JobException"/>. The reference never terminates, so watching it has no effect.</remarks>
-    IActorRef RefOf(string id) => throw Unsupported();
-
-    private NotSupportedException Unsupported([CallerMemberName] string member = "") =>
-        new($"{GetType().Name} does not implement {member}.");
+    IActorRef RefOf(string id);
 }

@@ -30,9 +30,9 @@ public sealed class JobClient
     private readonly TaskCreationOptions _continuations;
 
     /// <param name="etcd">It is not disposed.</param>
-    /// <param name="root">Of the orchestrator: <c>/{name}/</c>, unless <see cref="OrchestratorOptions.Root"/> is set.
-    /// </param>
-    /// <param name="reservedPath">See <see cref="OrchestratorOptions.ReservedPath"/>.</param>
+    /// <param name="root">Of the orchestrator: <c>/{name}/</c>, unless <see cref="AdvancedOrchestratorOptions.Root"/>
+    /// is set. </param>
+    /// <param name="reservedPath">See <see cref="AdvancedOrchestratorOptions.ReservedPath"/>.</param>
     public JobClient(IEtcdClient etcd, KeyPrefix root, string reservedPath = ReservedKeys.DefaultPath)
         : this(
             etcd, root, reservedPath,

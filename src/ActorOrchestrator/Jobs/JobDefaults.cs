@@ -23,24 +23,21 @@ internal static class JobDefaults
             return;
         }
 
-        options.Root ??= options.Reactors is [var first, ..] ? first.Prefix : KeyPrefix.Of($"/{name}/");
+        options.Advanced.Root ??= options.Reactors is [var first, ..] ? first.Prefix : KeyPrefix.Of($"/{name}/");
         if (!options.RunsJobs && !options.Reactors.Exists(reactor => reactor.Scope is ReactorScope.Owner))
         {
             // A client stays out of the election.
             return;
         }
 
-        var keys = new JobKeys(new ReservedKeys(options.Root, options.ReservedPath).Root);
+        var keys = new JobKeys(new ReservedKeys(options.Advanced.Root, options.Advanced.ReservedPath).Root);
         var reactor = new ReactorOptions
         {
-            IdleTickInterval = Timeout.InfiniteTimeSpan,
-
             // A new job must not wait for a tick. Changes are still batched, because no tick starts during a commit.
             TickInterval = TimeSpan.FromMilliseconds(1),
-            TickBurst = 10,
 
             // A shard for each member would leave an epoch key behind for each process that has ever run.
-            ShardSegments = 1,
+            Advanced = { IdleTickInterval = Timeout.InfiniteTimeSpan, TickBurst = 10, ShardSegments = 1 },
         };
         options.Reactors.Add(new ReactorRegistration(
             Placer, keys.Plan, ReactorScope.Owner, reactor,

@@ -169,7 +169,8 @@ internal class JobsOfKind<TValue>(
                where one.Options is JobOptions<TValue> && (kind ?? one.Name).Equals(one.Name, StringComparison.Ordinal)
                select new Bound(
                    one, setting, started.Sender,
-                   new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
+                   new JobClient(
+                       setting.Etcd, setting.Root, setting.Options.Advanced.ReservedPath, setting.Continuations)
                    {
                        Inboxes = started.Sender.Inboxes,
                        Telemetry = setting.Telemetry.Jobs,

@@ -137,7 +137,6 @@ internal sealed class MessageReceiver(LoopContext loop, ActivationTable activati
             if (judged[index].Verdict is Verdict.Full)
             {
                 full.Add(envelope.To);
-                judged[index].Verdict = batch.ReadsFull ? Verdict.Full : Verdict.NotHere;
             }
         }
 

@@ -354,7 +354,7 @@ internal sealed class MessageRouter(
 
         Envelope[] messages = [.. sent.Select(one => one.Send.Envelope)];
         _transport.Send(
-            lease, new MessageBatch(MessageBatch.Format, owners.LocalLease, messages) { ReadsFull = true },
+            lease, new MessageBatch(MessageBatch.Format, owners.LocalLease, messages),
             routes.Exists(route => route.Tries > 0) ? LastTimeout : FirstTimeout,
             delivery =>
             {

@@ -88,7 +88,7 @@ internal sealed class MessageSender(
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancel, ended);
         using var abandoned = new CancellationTokenSource();
         TimeSpan? holdTime = limit > 2 * TimeForRefusal ? limit - TimeForRefusal : limit / 2;
-        TimeSpan began = setting.Now, timeout = limit ?? setting.Options.AskTimeout;
+        TimeSpan began = setting.Now, timeout = limit ?? setting.Options.Advanced.AskTimeout;
         Send(
             to, message, failure => outcome.TrySetResult(failure), wantsReply ? OnReply : null, abandoned.Token,
             holdTime);

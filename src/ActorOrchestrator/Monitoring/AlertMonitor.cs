@@ -18,11 +18,12 @@ internal sealed class AlertMonitor(
     // The pause is at least so many times as long as reading the workloads took.
     private const int PausePerRead = 4;
 
-    private readonly StoredAlertsClient _stored = new(setting.Etcd, setting.Root, setting.Options.ReservedPath);
+    private readonly StoredAlertsClient _stored =
+        new(setting.Etcd, setting.Root, setting.Options.Advanced.ReservedPath);
     private readonly StoreStatusClient _store = new(setting.Etcd, setting.Root, setting.Time)
     {
-        ReservedPath = setting.Options.ReservedPath,
-        AssumedQuotaBytes = setting.Options.AssumedQuotaBytes,
+        ReservedPath = setting.Options.Advanced.ReservedPath,
+        AssumedQuotaBytes = setting.Options.Advanced.AssumedQuotaBytes,
     };
 
     private readonly HistoryClient _history = new(setting.Etcd, setting.Root, setting.Time);

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
@@ -25,7 +25,7 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimePr
     /// <summary>Where the leader stores its quota.</summary>
     public required string ReservedPath { get; init; }
 
-    /// <inheritdoc cref="OrchestratorOptions.AssumedQuotaBytes"/>
+    /// <inheritdoc cref="AdvancedOrchestratorOptions.AssumedQuotaBytes"/>
     public long AssumedQuotaBytes { get; init; } = StoreUsage.DefaultQuota;
 
     /// <summary>Works without a quorum, as far as an endpoint answers. Calls must not overlap.</summary>

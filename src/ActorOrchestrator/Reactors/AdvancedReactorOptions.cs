@@ -1,70 +1,121 @@
+using ActorOrchestrator.Context.Options;
+
 namespace ActorOrchestrator;
 
-/// <summary>The rarely needed part of <see cref="ReactorOptions"/>, which stores the values.</summary>
+/// <summary>The rarely needed part of <see cref="ReactorOptions"/>.</summary>
 /// <example><code>reactor.Advanced.IdleTickInterval = TimeSpan.FromMinutes(1);</code></example>
 public sealed class AdvancedReactorOptions
 {
-    private readonly ReactorOptions _all;
+    private readonly OptionSources _sources;
 
-    internal AdvancedReactorOptions(ReactorOptions all) => _all = all;
+    internal AdvancedReactorOptions(OptionSources sources) => _sources = sources;
 
-    /// <inheritdoc cref="ReactorOptions.TickBurst"/>
-    public int TickBurst { get => _all.TickBurst; set => _all.TickBurst = value; }
+    /// <summary>How many ticks may run back to back after a pause.</summary>
+    /// <value>The default is 2; 1 to 100.</value>
+    [Allowed("1", "100")]
+    public int TickBurst { get; set => field = _sources.ByCode(value); } = 2;
 
-    /// <inheritdoc cref="ReactorOptions.IdleTickInterval"/>
-    public TimeSpan? IdleTickInterval { get => _all.IdleTickInterval; set => _all.IdleTickInterval = value; }
+    /// <summary>How often it ticks when nothing changes.</summary>
+    /// <value>The default is null: as <see cref="ReactorOptions.TickInterval"/>, and a <see cref="KeyReactor{TId,
+    /// TValue}"/> once a minute. Up to 24 hours; <see cref="Timeout.InfiniteTimeSpan"/> for never.</value>
+    [Allowed("tick-interval", "24h", OrInfinite = true)]
+    public TimeSpan? IdleTickInterval { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="ReactorOptions.SlowTick"/>
-    public TimeSpan SlowTick { get => _all.SlowTick; set => _all.SlowTick = value; }
+    /// <summary>A tick that takes this long is logged as slow.</summary>
+    /// <value>The default is 1 second; 1 millisecond to 1 hour.</value>
+    [Allowed("1ms", "1h")]
+    public TimeSpan SlowTick { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(1);
 
-    /// <inheritdoc cref="ReactorOptions.TickBudget"/>
-    public TimeSpan TickBudget { get => _all.TickBudget; set => _all.TickBudget = value; }
+    /// <summary>How long a tick, patch, <c>Then</c> or disposal may take. A second later it counts as hung: the process
+    /// gives up its leadership or session, and is not alive until the code returns.</summary>
+    /// <value>The default is 30 seconds; 1 millisecond to 1 hour.</value>
+    [Allowed("1ms", "1h")]
+    public TimeSpan TickBudget { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(30);
 
-    /// <inheritdoc cref="ReactorOptions.AbsenceGuard"/>
-    public AbsenceGuard? AbsenceGuard { get => _all.AbsenceGuard; set => _all.AbsenceGuard = value; }
+    /// <summary>How absence is proved for groups that do not set their own guard.</summary>
+    /// <value>The default is null: <see cref="AbsenceGuard.Epoch"/> for <see cref="Isolation.WriteSet"/>, else
+    /// <see cref="AbsenceGuard.Hold"/>.</value>
+    public AbsenceGuard? AbsenceGuard { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="ReactorOptions.WriteIdentical"/>
-    public bool WriteIdentical { get => _all.WriteIdentical; set => _all.WriteIdentical = value; }
+    /// <summary>Writes values even if they are unchanged, so that watchers see them again.</summary>
+    /// <value>The default is false.</value>
+    public bool WriteIdentical { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="ReactorOptions.MaxOps"/>
-    public int MaxOps { get => _all.MaxOps; set => _all.MaxOps = value; }
+    /// <summary>The maximum number of operations of a transaction, in each of its three lists.</summary>
+    /// <value>
+    /// The default is 128, inclusive, the same as the server's default; 8 to 10,000. Must not exceed the server's
+    /// limit.
+    /// </value>
+    [Allowed("8", "10000")]
+    public int MaxOps { get; set => field = _sources.ByCode(value); } = 128;
 
-    /// <inheritdoc cref="ReactorOptions.MaxRequestBytes"/>
-    public int MaxRequestBytes { get => _all.MaxRequestBytes; set => _all.MaxRequestBytes = value; }
+    /// <summary>The maximum size of a transaction.</summary>
+    /// <value>The default is 1.25 MiB, inclusive; 4 KiB to 100 MiB. The server's own limit is 1.5 MiB.</value>
+    [Allowed("4KiB", "100MiB")]
+    public int MaxRequestBytes { get; set => field = _sources.ByCode(value); } = 1_310_720;
 
-    /// <inheritdoc cref="ReactorOptions.ShardSegments"/>
-    public int ShardSegments { get => _all.ShardSegments; set => _all.ShardSegments = value; }
+    /// <summary>
+    /// How many path segments below the prefix determine a key's shard. A delete conflicts with groups that create a
+    /// key in the same shard.
+    /// </summary>
+    /// <value>The default is 2; 0 to 8.</value>
+    [Allowed("0", "8")]
+    public int ShardSegments { get; set => field = _sources.ByCode(value); } = 2;
 
-    /// <inheritdoc cref="ReactorOptions.PageKeys"/>
-    public int PageKeys { get => _all.PageKeys; set => _all.PageKeys = value; }
+    /// <summary>
+    /// The number of keys in the first page of a listing; later pages are sized by <see cref="PageBytes"/>.
+    /// </summary>
+    /// <value>The default is 20,000; 1 to 1,000,000.</value>
+    [Allowed("1", "1000000")]
+    public int PageKeys { get; set => field = _sources.ByCode(value); } = 20_000;
 
-    /// <inheritdoc cref="ReactorOptions.PageKeysMax"/>
-    public int PageKeysMax { get => _all.PageKeysMax; set => _all.PageKeysMax = value; }
+    /// <summary>The maximum number of keys in a page.</summary>
+    /// <value>The default is 200,000; 1 to 1,000,000.</value>
+    [Allowed("1", "1000000")]
+    public int PageKeysMax { get; set => field = _sources.ByCode(value); } = 200_000;
 
-    /// <inheritdoc cref="ReactorOptions.PageBytes"/>
-    public int PageBytes { get => _all.PageBytes; set => _all.PageBytes = value; }
+    /// <summary>The size that a page should not exceed.</summary>
+    /// <value>The default is 64 MiB; 64 KiB to 256 MiB.</value>
+    [Allowed("64KiB", "256MiB")]
+    public int PageBytes { get; set => field = _sources.ByCode(value); } = 64 * 1024 * 1024;
 
-    /// <inheritdoc cref="ReactorOptions.WatchIdle"/>
-    public TimeSpan WatchIdle { get => _all.WatchIdle; set => _all.WatchIdle = value; }
+    /// <summary>How long a watch may be silent before it is probed.</summary>
+    /// <value>The default is 5 seconds; 0.5 seconds to 10 minutes.</value>
+    [Allowed("500ms", "10m")]
+    public TimeSpan WatchIdle { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <inheritdoc cref="ReactorOptions.WatchSilent"/>
-    public TimeSpan WatchSilent { get => _all.WatchSilent; set => _all.WatchSilent = value; }
+    /// <summary>How long a watch may be silent before it is replaced.</summary>
+    /// <value>The default is 10 seconds; above <see cref="WatchIdle"/>, up to 10 minutes.</value>
+    [Allowed("watch-idle", "10m", IsAbove = true)]
+    public TimeSpan WatchSilent { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc cref="ReactorOptions.AuditInterval"/>
-    public TimeSpan? AuditInterval { get => _all.AuditInterval; set => _all.AuditInterval = value; }
+    /// <summary>How often all keys are compared with the store, to find events that a bad server never sent.</summary>
+    /// <value>The default is null: never. 1 minute to 24 hours.</value>
+    [Allowed("1m", "24h")]
+    public TimeSpan? AuditInterval { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="ReactorOptions.LagLimit"/>
-    public long LagLimit { get => _all.LagLimit; set => _all.LagLimit = value; }
+    /// <summary>How many revisions the snapshot may be behind. Beyond that the member is not ready if a revision does
+    /// not reach it within a minute.</summary>
+    /// <value>The default is 1,000; 1 at least.</value>
+    [Allowed("1", "")]
+    public long LagLimit { get; set => field = _sources.ByCode(value); } = 1_000;
 
-    /// <inheritdoc cref="ReactorOptions.RetryLaterMax"/>
-    public TimeSpan RetryLaterMax { get => _all.RetryLaterMax; set => _all.RetryLaterMax = value; }
+    /// <summary>How long a group may keep asking to be retried later.</summary>
+    /// <value>The default is 10 seconds; 0 to 1 hour.</value>
+    [Allowed("0s", "1h")]
+    public TimeSpan RetryLaterMax { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc cref="ReactorOptions.ReactorFault"/>
-    public ReactorFault ReactorFault { get => _all.ReactorFault; set => _all.ReactorFault = value; }
+    /// <summary>What happens when a reactor keeps throwing.</summary>
+    /// <value>The default is <see cref="ReactorFault.Resign"/>.</value>
+    public ReactorFault ReactorFault { get; set => field = _sources.ByCode(value); } = ReactorFault.Resign;
 
-    /// <inheritdoc cref="ReactorOptions.ReactorFaultsMax"/>
-    public int ReactorFaultsMax { get => _all.ReactorFaultsMax; set => _all.ReactorFaultsMax = value; }
+    /// <summary>How many ticks in a row may throw before <see cref="ReactorFault"/> happens. Since the pauses between
+    /// them grow, 10 take 4 minutes.</summary>
+    /// <value>The default is 10; 1 to 1,000.</value>
+    [Allowed("1", "1000")]
+    public int ReactorFaultsMax { get; set => field = _sources.ByCode(value); } = 10;
 
-    /// <inheritdoc cref="ReactorOptions.OnFinished"/>
-    public OnFinished OnFinished { get => _all.OnFinished; set => _all.OnFinished = value; }
+    /// <summary>What happens after a reactor has finished.</summary>
+    /// <value>The default is <see cref="OnFinished.Rejoin"/>.</value>
+    public OnFinished OnFinished { get; set => field = _sources.ByCode(value); } = OnFinished.Rejoin;
 }

@@ -13,7 +13,7 @@ namespace ActorOrchestrator;
 /// <b>Lifetime.</b> Each instance has its own scope of the container. When the tenure ends,
 /// <see cref="TickContext.Lost"/> fires, and the instance is disposed of, by <see cref="IAsyncDisposable"/> or else
 /// <see cref="IDisposable"/>, and then its scope. A leader that resigns waits for that. One that is cut off from etcd
-/// has <see cref="OrchestratorOptions.LeaseMargin"/> until its successor may begin.
+/// has <see cref="AdvancedOrchestratorOptions.LeaseMargin"/> until its successor may begin.
 /// </para>
 /// <para>
 /// <b>Purity.</b> A reactor only computes: no I/O, no blocking, and no clock or randomness of its own. The same

@@ -15,8 +15,8 @@ namespace ActorOrchestrator;
 /// </para>
 /// <para>
 /// <b>When it ticks.</b> On changes and when a key is due; otherwise once a minute, unless
-/// <see cref="ReactorOptions.IdleTickInterval"/> is set. The rules of <see cref="IReactor"/> apply: it only computes.
-/// </para>
+/// <see cref="AdvancedReactorOptions.IdleTickInterval"/> is set. The rules of <see cref="IReactor"/> apply: it only
+/// computes. </para>
 /// <para>
 /// <b>Order.</b> Keys that have changed go first, then those that were requeued, then the sweep over all keys with
 /// which each tenure begins. Each kind gets a few milliseconds of a tick. While keys are left, the next tick follows at

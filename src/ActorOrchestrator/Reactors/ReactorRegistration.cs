@@ -20,5 +20,6 @@ internal sealed record ReactorRegistration(
     public bool IsBuiltIn { get; init; }
 
     public TreeKeys KeysOf(OrchestratorOptions orchestrator, string member) =>
-        TreeKeys.Of(Prefix, new ReservedKeys(Prefix, orchestrator.ReservedPath, Options.ShardSegments), member, Name);
+        TreeKeys.Of(Prefix,
+            new ReservedKeys(Prefix, orchestrator.Advanced.ReservedPath, Options.Advanced.ShardSegments), member, Name);
 }

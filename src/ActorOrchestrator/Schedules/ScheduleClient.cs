@@ -156,7 +156,8 @@ public sealed class ScheduleClient
         // A request is stamped by the orchestrator's clock, which a test may have moved.
         public static Store Of(OrchestratorSetting setting)
         {
-            var jobs = new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
+            var jobs = new JobClient(
+                setting.Etcd, setting.Root, setting.Options.Advanced.ReservedPath, setting.Continuations)
             {
                 Inboxes = JobClient.InboxesOf(setting),
             };

@@ -40,7 +40,7 @@ internal static class ScheduleKind
             (jobs.Balance, jobs.RestartOnChange) = (false, false);
             foreach (string name in schedules.Keys)
             {
-                jobs.Declare(name, new ScheduleValue(name, options.BuildId));
+                jobs.Declare(name, new ScheduleValue(name, options.Advanced.BuildId));
             }
         }
 

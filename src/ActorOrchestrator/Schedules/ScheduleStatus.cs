@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace ActorOrchestrator;
@@ -19,10 +18,6 @@ public sealed record ScheduleStatus(string Name, JobState State)
 
     /// <summary>What it waits for, or why it is on that process.</summary>
     public string Reason { get; init; } = "";
-
-    /// <summary>Always false: a schedule that no process registers is <see cref="JobState.Waiting"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool IsRemoved { get; init; }
 
     /// <summary>When its next run or retry is due; null if it is paused or failed, or has had no owner.</summary>
     public DateTimeOffset? NextRunAt { get; init; }

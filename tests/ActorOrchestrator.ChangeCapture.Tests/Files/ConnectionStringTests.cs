@@ -71,18 +71,18 @@ public sealed class ConnectionStringTests
     [InlineData("Server=db,3306", "Port=3306")]
     [InlineData("Server=db Password=sesame", "missing semicolon")]
     [InlineData("Server=ao:sesame@db", "must be a host")]
-    [InlineData("User=ao Password=sesame", "number 2 contains another")]
+    [InlineData("User=ao Password=sesame", "missing semicolon")]
     [InlineData("Uid=aoPwd=sesame", "missing semicolon")]
     [InlineData("Database=shop Pasword=sesame", "missing semicolon")]
     [InlineData("Port=70000", "Port must")]
     [InlineData("User=", "User is missing")]
-    [InlineData("SslMod=VerifyFull", "Did you mean SslMode?")]
-    [InlineData("SslMode=sesame", "SslMode must")]
+    [InlineData("SslMod=VerifyFull", "names and values")]
+    [InlineData("SslMode=sesame", "names and values")]
     [InlineData("SslCert=a.pem", "together")]
     [InlineData("TlsVersion=Tls13", "not supported")]
     [InlineData("CertificateStoreLocation=CurrentUser", "not supported")]
     [InlineData("CertificateFile=a.pfx Pasword=sesame", "CertificateFile cannot be read")]
-    [InlineData("Password=open;sesame=1", "number 3 is unknown")]
+    [InlineData("Password=open;sesame=1", "in quotes")]
     [InlineData("Password=open;sesame", "in quotes")]
     public void An_error_says_what_to_do_and_quotes_nothing(string options, string message)
     {
@@ -95,9 +95,9 @@ public sealed class ConnectionStringTests
     [Fact]
     public void A_user_that_may_contain_the_password_is_a_secret()
     {
-        var odd = new Redactor(SourceConnection.Parse("User=ao Pasword=sesame").Secrets);
+        var odd = new Redactor(SourceConnection.Parse("User=ao:sesame").Secrets);
 
-        Assert.DoesNotContain("sesame", odd.Redact("Access denied for 'ao Pasword=sesame'"), StringComparison.Ordinal);
+        Assert.DoesNotContain("sesame", odd.Redact("Access denied for 'ao:sesame'"), StringComparison.Ordinal);
         Assert.Empty(SourceConnection.Parse("User=ao").Secrets);
     }
 

@@ -70,16 +70,6 @@ public sealed class FeedPlacementTests
         Assert.Equal((Limits.Handovers, true), (plan.Moves.Count, plan.IsUneven));
     }
 
-    [Fact]
-    public void A_capture_of_release_0_3_0_takes_no_part_in_balancing_but_is_used_if_there_is_no_other()
-    {
-        var old = new LiveCapture("old", 3, StoredJson.Read<CaptureRecord>("""{"v":1,"sinks":["http"]}"""u8).Value!);
-
-        Assert.Equal("", Plan([Running(0, old), Running(1, old)], old, A));
-        Assert.Equal("", Plan([Running(0, A), Running(1, A)], old, A));
-        Assert.Equal("new assigned to old", Plan([new PlacedFeed("new", "http")], old));
-    }
-
     [Theory]
     [InlineData(FeedState.Failed, 10, 0, "f0 handed to a")]
     [InlineData(FeedState.Failed, 600, 0, "")]
@@ -99,7 +89,7 @@ public sealed class FeedPlacementTests
     }
 
     private static LiveCapture Capture(string id, long since, string sink = "http") =>
-        new(id, since, new CaptureRecord([sink]) { SupportsHandover = true });
+        new(id, since, new CaptureRecord([sink]));
 
     private static PlacedFeed Running(int number, LiveCapture capture, bool isGone = false) => new($"f{number}", "http")
     {

@@ -21,7 +21,8 @@ public sealed class OrdersToActorsTests
             + $"INSERT s.orders SELECT seq, seq % {Customers}, seq FROM s.seq_1_to_{FirstOrders}");
         await using App store = await App.StartAsync(
             _ => { },
-            jobs: o => o.AddEntityClient<Dictionary<long, decimal>>("customers").Root = KeyPrefix.Of("/shop/"));
+            jobs: o =>
+                o.AddEntityClient<Dictionary<long, decimal>>("customers").Advanced.Root = KeyPrefix.Of("/shop/"));
         IEntities<Dictionary<long, decimal>> customers = store.Get<IEntities<Dictionary<long, decimal>>>();
         int step = 0;
         for (int kills = TestRun.IsLong ? 10 : 1; kills > 0; kills--)

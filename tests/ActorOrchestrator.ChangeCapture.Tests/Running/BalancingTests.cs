@@ -91,22 +91,6 @@ public sealed class BalancingTests
     }
 
     [Fact]
-    public async Task A_capture_of_an_older_release_keeps_its_feeds_until_it_stops()
-    {
-        await using World world = await World.StartAsync(captures: 1, feeds: 4, supportsHandover: false);
-
-        await world.AddCaptureAsync();
-        await world.AddCaptureAsync();
-        world.Advance(60);
-        Assert.Equal([4], world.Loads);
-        await world.Cluster.StopAsync(world.Cluster.Members[0]);
-        world.Write(seconds: 3);
-
-        Assert.Equal([2, 2], world.Loads);
-        world.AssertEachChangeArrived(mayRepeat: false);
-    }
-
-    [Fact]
     public async Task Waiting_for_a_pause_ends_when_the_last_write_is_in_the_checkpoint()
     {
         await using World world = await World.StartAsync(captures: 1, feeds: 1);
@@ -163,12 +147,12 @@ public sealed class BalancingTests
 
         private ImmutableArray<FeedView> Views => cluster.Time.Run(() => Feeds.ListAsync());
 
-        public static async Task<World> StartAsync(int captures, int feeds, int seed = 1, bool supportsHandover = true)
+        public static async Task<World> StartAsync(int captures, int feeds, int seed = 1)
         {
             var world = new World(await TestCluster.StartAsync(0, seed));
             for (int count = 0; count < captures; count++)
             {
-                await world.AddCaptureAsync(supportsHandover);
+                await world.AddCaptureAsync();
             }
 
             foreach (string name in Enumerable.Range(0, feeds).Select(number => $"f{number}"))
@@ -182,8 +166,7 @@ public sealed class BalancingTests
             return world;
         }
 
-        public Task<TestMember> AddCaptureAsync(bool supportsHandover = true) =>
-            SimulatedCapture.AddAsync(cluster, CreateSink, supportsHandover: supportsHandover);
+        public Task<TestMember> AddCaptureAsync() => SimulatedCapture.AddAsync(cluster, CreateSink);
 
         public void Advance(double seconds) => cluster.Time.Advance(TimeSpan.FromSeconds(seconds));
 

@@ -13,14 +13,13 @@ internal static class SimulatedCapture
     /// <param name="cluster">The cluster that it joins.</param>
     /// <param name="createSink">Gets the capture's name, the feed's context and the capture's clock.</param>
     /// <param name="meters">Null for none.</param>
-    /// <param name="supportsHandover">False announces it as release 0.3.0 does.</param>
     /// <param name="log">Null for none.</param>
     public static async Task<TestMember> AddAsync(
         TestCluster cluster, Func<string, SinkContext, TimeProvider, IChangeSink> createSink,
-        FeedMeters? meters = null, bool supportsHandover = true, ILogger? log = null)
+        FeedMeters? meters = null, ILogger? log = null)
     {
         var keys = new FeedKeys("default");
-        var offer = new CaptureRecord(["memory"]) { SupportsHandover = supportsHandover };
+        var offer = new CaptureRecord(["memory"]);
         TestMember member = null!;
         return member = await cluster.AddMemberAsync(Configure);
 

@@ -70,7 +70,7 @@ public class SeededCluster : IAsyncLifetime
     internal Task<App> StartNodeAsync(string name) => App.StartAsync((builder, address) => builder.Services
         .AddActorOrchestrator("migration", o =>
         {
-            (o.Address, o.RestartInterval) = (address, TimeSpan.FromSeconds(1));
+            (o.Advanced.Address, o.Advanced.RestartInterval) = (address, TimeSpan.FromSeconds(1));
             o.UseEtcd(Store.Address).AddMigrationMaster().AddMigrationWorker(
                 new MigrationWorkerOptions(name, Path.Combine(Store.Folder, $"worker-{Nodes.Count}")) { Capacity = 2 });
         })

@@ -54,7 +54,7 @@ internal sealed class Store : IAsyncDisposable
     public void Join(IServiceCollection services, string name, string address) =>
         services.AddActorOrchestrator("shop", o =>
         {
-            (o.MemberId, o.Address, o.RestartInterval) = (name, address, TimeSpan.FromSeconds(1));
+            (o.MemberId, o.Advanced.Address, o.Advanced.RestartInterval) = (name, address, TimeSpan.FromSeconds(1));
             o.UseEtcd(Address).AddReactor<Idler>(KeyPrefix.Of("/shop/"));
         });
 

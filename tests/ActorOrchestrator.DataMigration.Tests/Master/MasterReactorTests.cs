@@ -23,7 +23,7 @@ public sealed class MasterReactorTests
     public MasterReactorTests() => _master = new ReactorTester(
         new MasterReactor(Keys, Options, new MasterWatch(Keys, Options, new HandClock(), _log), _first, _second),
         Keys.Root,
-        options => options.WriteIdentical = true);
+        options => options.Advanced.WriteIdentical = true);
 
     [Fact]
     public void Components_begin_one_after_the_other_and_commands_wait_for_all()

@@ -24,7 +24,7 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
     public DmKeys Keys { get; } = DmKeys.Of("default");
 
     public ReactorTester Tester => _tester ??= new ReactorTester(
-        this, Keys.Root, reactor => reactor.WriteIdentical = true);
+        this, Keys.Root, reactor => reactor.Advanced.WriteIdentical = true);
 
     public SchedulerView View => SchedulerView.Of(Keys, Tester.Snapshot);
 

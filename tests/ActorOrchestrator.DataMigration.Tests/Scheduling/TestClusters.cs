@@ -47,7 +47,7 @@ internal static class TestClusters
             });
         }
 
-        var tester = new ReactorTester(new Writer(puts), Keys.Root, reactor => reactor.MaxOps = 10_000);
+        var tester = new ReactorTester(new Writer(puts), Keys.Root, reactor => reactor.Advanced.MaxOps = 10_000);
         Assert.All(tester.Tick().Groups, group => Assert.IsType<GroupOutcome.Committed>(group.Outcome));
         return tester.Snapshot;
 

@@ -57,7 +57,7 @@ public sealed class LeadershipTests : IAsyncLifetime
     }
 
     private static KeyFamily<string, string> Raw { get; } =
-        KeySchema.Under(Keys.Root).Family<string, string>("{path*}", Codec.Utf8);
+        KeySchema.Under(Keys.Root).Table<string, string>("{path*}", Codec.Utf8);
 
     private Task AddAsync(string source) =>
         _migration.AskAsync(new MigrationCommand.AddSource(new SourceConfig(source)));

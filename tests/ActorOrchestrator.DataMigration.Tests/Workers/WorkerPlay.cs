@@ -19,7 +19,7 @@ public abstract class WorkerPlay
 
     private protected WorkerPlay() => Worker = new ReactorTester(
         new WorkerReactor(Keys, new WorkerSetting("w1", "here"), Desk), Keys.Work,
-        options => options.WriteIdentical = true);
+        options => options.Advanced.WriteIdentical = true);
 
     private protected SubtaskOrder Order => Assert.Single(Desk.Orders.Subtasks).Value;
 

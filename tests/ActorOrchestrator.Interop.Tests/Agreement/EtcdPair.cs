@@ -1,5 +1,5 @@
 using System.Buffers;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Testing.Model;
 using Google.Protobuf;
 
@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Agreement;
 /// <summary>A real etcd and a follower of the model. Each request goes to both, and both must answer alike.</summary>
 internal sealed class EtcdPair(ServerProcess server) : IAsyncDisposable
 {
-    private readonly H2Transport _real = new(new H2TransportOptions { Time = RealTime.Clock });
+    private readonly NetworkTransport _real = new(new EtcdClientOptions());
     private readonly List<(IMessage Request, int Login, string Answer)> _steps = [];
     private readonly List<string?> _tokens = [null, "stranger.1"];
 

@@ -1,11 +1,11 @@
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 
-/// <summary>A client whose sockets and calls can be counted, and who leaves none behind.</summary>
+/// <summary>A client that must leave no call behind.</summary>
 internal sealed class WatchedClient : IAsyncDisposable
 {
-    private readonly H2Transport _transport;
+    private readonly NetworkTransport _transport;
 
     public WatchedClient(EtcdEndpoint endpoint, Action<EtcdClientOptions>? configure = null)
         : this([endpoint], configure)
@@ -21,19 +21,17 @@ internal sealed class WatchedClient : IAsyncDisposable
         }
 
         configure?.Invoke(options);
-        _transport = new H2Transport(H2TransportOptions.From(options));
+        _transport = new NetworkTransport(options);
         Client = new EtcdClient(options, _transport);
     }
 
     public EtcdClient Client { get; }
 
-    /// <summary>What is open.</summary>
-    public H2Counts Counts => _transport.Counts;
-
     /// <summary>Closes the client, and looks whether anything is left.</summary>
     public async ValueTask DisposeAsync()
     {
         await Client.DisposeAsync();
-        Assert.Equal((0, default), (Client.Status.CallsInFlight, Counts));
+        await RealTime.UntilAsync(
+            () => Task.FromResult(Client.Status.CallsInFlight + _transport.OpenCalls is 0), () => "Calls are left.");
     }
 }

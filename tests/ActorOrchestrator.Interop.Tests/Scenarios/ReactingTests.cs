@@ -76,7 +76,7 @@ public sealed class ReactingTests
             (_, _) => TickResult.Finish(
                 PatchGroup.Named("append").Mutate(App.Texts, "1", old => Patch.Set(old.OrElse("") + "fin")),
                 PatchGroup.Named("delete").Mutate(App.Texts, "2", _ => Patch.Delete)),
-            configure: reactor => reactor.OnFinished = OnFinished.Stop));
+            configure: reactor => reactor.Advanced.OnFinished = OnFinished.Stop));
         await cluster.PutAsync(App.Texts.At("1").Key, "the ");
         await cluster.PutAsync(App.Texts.At("2").Key, "gone");
 

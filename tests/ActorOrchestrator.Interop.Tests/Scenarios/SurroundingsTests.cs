@@ -23,7 +23,7 @@ public sealed class SurroundingsTests
         LiveMember member = await LiveMember.StartAsync("alone", o =>
         {
             o.UseEtcd($"{nobody.Endpoint}");
-            o.RequestTimeout = TimeSpan.FromMilliseconds(500);
+            o.Advanced.RequestTimeout = TimeSpan.FromMilliseconds(500);
             App.Idle(o);
         });
         await RealTime.UntilAsync(() => member.Log.Of(SessionRefused).Count > 0);

@@ -9,13 +9,13 @@ internal static class ChaosKeys
     private static readonly KeySchema Schema = KeySchema.Under(Prefix);
 
     /// <summary>One for each group that was ever committed; its value proves who wrote it.</summary>
-    public static readonly KeyFamily<string, string> Ops = Schema.Family<string, string>("op/{id}", Codec.Utf8);
+    public static readonly KeyFamily<string, string> Ops = Schema.Table<string, string>("op/{id}", Codec.Utf8);
 
     /// <summary>How many operations there were.</summary>
     public static readonly SingleKey<long> Total = Schema.Single("total", Codec.Int64);
 
     /// <summary>Fought for by all members; deleted as often as created.</summary>
-    public static readonly KeyFamily<int, long> Slots = Schema.Family<int, long>("slot/{n}", Codec.Int64);
+    public static readonly KeyFamily<int, long> Slots = Schema.Table<int, long>("slot/{n}", Codec.Int64);
 }
 
 /// <summary>Writes groups as long as it is told to, under names that nobody else has.</summary>

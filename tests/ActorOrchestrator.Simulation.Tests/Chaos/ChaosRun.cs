@@ -101,7 +101,7 @@ internal sealed partial class ChaosRun
         var random = new Random(seed);
         return new OrchestratorOptions
         {
-            RestartInterval = TimeSpan.FromSeconds(2),
+            Advanced = { RestartInterval = TimeSpan.FromSeconds(2) },
             SessionTtl = TimeSpan.FromSeconds(5),
         }
             .AddReactor("owner", ChaosKeys.Prefix, () => Reactor("o"), ReactorScope.Owner, Pace)
@@ -120,9 +120,9 @@ internal sealed partial class ChaosRun
     private static void Pace(ReactorOptions reactor)
     {
         reactor.TickInterval = TimeSpan.FromMilliseconds(300);
-        reactor.IdleTickInterval = TimeSpan.FromSeconds(1);
-        reactor.PageKeys = 10;
-        reactor.MaxOps = 20;
+        reactor.Advanced.IdleTickInterval = TimeSpan.FromSeconds(1);
+        reactor.Advanced.PageKeys = 10;
+        reactor.Advanced.MaxOps = 20;
     }
 
     private void Step(TimeSpan by)

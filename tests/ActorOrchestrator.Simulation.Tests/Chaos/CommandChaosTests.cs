@@ -73,11 +73,12 @@ public sealed class CommandChaosTests
                 heard.AddRange(context.Inputs.Cast<long>());
                 return TickResult.Nothing;
             },
-            configure: r => (r.MaxOps, r.IdleTickInterval) = (random.Next(2) == 0 ? 8 : 128, TimeSpan.FromMinutes(1)));
+            configure: r => (r.Advanced.MaxOps, r.Advanced.IdleTickInterval) =
+                (random.Next(2) == 0 ? 8 : 128, TimeSpan.FromMinutes(1)));
         options.AddInput("number", Codec.Int64);
         if (random.Next(2) == 0)
         {
-            options.AskTimeout = TimeSpan.FromSeconds(random.Next(1, 6));
+            options.Advanced.AskTimeout = TimeSpan.FromSeconds(random.Next(1, 6));
         }
     }
 

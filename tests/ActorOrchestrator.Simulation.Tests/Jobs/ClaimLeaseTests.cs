@@ -65,19 +65,6 @@ public sealed class ClaimLeaseTests
         Assert.Empty(after.Intersect(before));
     }
 
-    [Fact]
-    public async Task When_release_0_4_joins_the_claims_move_to_the_lease_of_the_session_and_keep_their_tokens()
-    {
-        await using Mailroom room = await StartAsync();
-        long[] tokens = [.. (await room.Jobs.ListAsync()).Select(job => job.Token)];
-
-        room.Write(Op.Put($"{Mailroom.Root}plan/offer/old", """{"kinds":{},"draining":false}"""));
-        await room.WaitAsync(5);
-
-        Assert.Equal([room.Cluster.Members[0].LeaseId], LeasesOfClaims(room).Distinct());
-        Assert.Equal(tokens, (await room.Jobs.ListAsync()).Select(job => job.Token));
-    }
-
     private static long[] LeasesOfClaims(Mailroom room) =>
         [.. room.Keys("plan/claim/").Select(key => room.Cluster.Find(EtcdKey.Of(Mailroom.Root + key))!.LeaseId)];
 

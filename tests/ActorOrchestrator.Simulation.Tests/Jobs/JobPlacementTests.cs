@@ -28,7 +28,7 @@ public sealed class JobPlacementTests
         await using TestCluster cluster = await StartAsync(2, jobs);
         _fails = job => job.MemberId is "node-3";
 
-        TestMember broken = await cluster.AddMemberAsync(o => o.BuildId = jobs == 1 ? "new" : null);
+        TestMember broken = await cluster.AddMemberAsync(o => o.Advanced.BuildId = jobs == 1 ? "new" : null);
         await cluster.AdvanceAsync(Second * 15);
 
         Assert.Equal(jobs, Running.Length);
@@ -178,7 +178,7 @@ public sealed class JobPlacementTests
         {
             foreach (TestMember _ in olds)
             {
-                await cluster.AddMemberAsync(o => o.BuildId = "new");
+                await cluster.AddMemberAsync(o => o.Advanced.BuildId = "new");
                 await cluster.AdvanceAsync(Second * pause);
             }
 
@@ -198,7 +198,7 @@ public sealed class JobPlacementTests
     public async Task Jobs_are_placed_although_the_leader_has_none()
     {
         await using TestCluster cluster =
-            await TestCluster.StartAsync(1, configure: o => o.Root = KeyPrefix.Of("/app/"));
+            await TestCluster.StartAsync(1, configure: o => o.Advanced.Root = KeyPrefix.Of("/app/"));
         TestMember leader = await cluster.LeaderAsync();
         TestMember first = await cluster.AddMemberAsync(o => o.AddJobs<int>("work", RunAsync));
         TestMember second = await cluster.AddMemberAsync(o => o.AddJobs<int>("work", RunAsync));

@@ -199,7 +199,7 @@ public sealed class LeaderActorTests : IDisposable
 
     private SimulatedProcess Start(string name, OrchestratorOptions options)
     {
-        options.Root = KeyPrefix.Of("/app");
+        options.Advanced.Root = KeyPrefix.Of("/app");
         _etcd.Time.Inside(() =>
         {
             var process = new SimulatedProcess(_etcd, name, _processes.Count, options);

@@ -9,8 +9,8 @@ internal static class App
     public static readonly KeyPrefix Prefix = KeyPrefix.Of("/app/");
     private static readonly KeySchema Schema = KeySchema.Under(Prefix);
     public static readonly SingleKey<long> N = Schema.Single("n", Codec.Int64);
-    public static readonly KeyFamily<string, string> Texts = Schema.Family<string, string>("text/{id}", Codec.Utf8);
-    public static readonly KeyFamily<string, long> Numbers = Schema.Family<string, long>("number/{id}", Codec.Int64);
+    public static readonly KeyFamily<string, string> Texts = Schema.Table<string, string>("text/{id}", Codec.Utf8);
+    public static readonly KeyFamily<string, long> Numbers = Schema.Table<string, long>("number/{id}", Codec.Int64);
 
     /// <summary>Adds a reactor that is a function.</summary>
     public static void Run(

@@ -25,7 +25,7 @@ public sealed class BankTests
                 return TickResult.Commit(Transfer(random));
             },
             ReactorScope.Member,
-            reactor => (reactor.TickInterval, reactor.TickBurst) = (TimeSpan.FromSeconds(2), 1)),
+            reactor => (reactor.TickInterval, reactor.Advanced.TickBurst) = (TimeSpan.FromSeconds(2), 1)),
             new ModelEtcdOptions { HistoryMax = 0 });
 
         for (int second = 0; second < 600; second++)

@@ -76,7 +76,7 @@ public sealed class CommittingTests
                 (_, _) => TickResult.Finish(
                     PatchGroup.Named("append").Mutate(first, old => Patch.Set(old.OrElse("") + "fin")),
                     PatchGroup.Named("delete").Mutate(second, _ => Patch.Delete)),
-                configure: reactor => reactor.OnFinished = OnFinished.Stop));
+                configure: reactor => reactor.Advanced.OnFinished = OnFinished.Stop));
             cluster.Put(first, "");
             cluster.Put(second, "x");
             var random = new Random(seed);
@@ -151,7 +151,7 @@ public sealed class CommittingTests
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 2, seed, o => o.AddReactor(
             "adder", App.Prefix, () => new Adder(times), ReactorScope.Member,
-            reactor => (reactor.TickInterval, reactor.IdleTickInterval) =
+            reactor => (reactor.TickInterval, reactor.Advanced.IdleTickInterval) =
                 (TimeSpan.FromMilliseconds(5), Timeout.InfiniteTimeSpan)),
             new ModelEtcdOptions { Faults = faults, HistoryMax = 0 });
         Func<long>[] conflicts = [.. cluster.Members.Select(member => member.Measure("txn.conflicts"))];

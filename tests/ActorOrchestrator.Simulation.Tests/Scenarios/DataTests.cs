@@ -40,7 +40,7 @@ public sealed class DataTests
 
         await cluster.StopAsync(rolling);
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(4));
-        await cluster.RestartAsync(rolling, o => o.Address = "http://new");
+        await cluster.RestartAsync(rolling, o => o.Advanced.Address = "http://new");
         await cluster.AdvanceAsync(TimeSpan.FromMinutes(1));
 
         Assert.DoesNotContain(seen, one => one.Member is null);

@@ -181,7 +181,9 @@ public sealed class LeadingTests
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>
         {
-            o.Run((_, _) => throw new InvalidOperationException("a test"), configure: r => r.ReactorFaultsMax = 1);
+            o.Run(
+                (_, _) => throw new InvalidOperationException("a test"),
+                configure: r => r.Advanced.ReactorFaultsMax = 1);
             o.AddReactor("other", App.Prefix, () => new Finishing(), ReactorScope.Member);
         });
         await cluster.LeaderAsync();

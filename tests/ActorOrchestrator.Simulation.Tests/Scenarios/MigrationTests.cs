@@ -106,7 +106,7 @@ public sealed class MigrationTests
         TestMember old = await cluster.LeaderAsync();
         TestMember newer = await cluster.AddMemberAsync(o =>
         {
-            o.SchemaVersion = 2;
+            o.Advanced.SchemaVersion = 2;
             o.AddMigration(2, _ => isMended ? [] : throw new InvalidOperationException("Not yet."));
         });
         Task<FenceToken> leads = newer.Leadership.WaitAsync().AsTask();
@@ -124,7 +124,7 @@ public sealed class MigrationTests
 
     private static void Migrating(OrchestratorOptions options)
     {
-        options.SchemaVersion = 3;
+        options.Advanced.SchemaVersion = 3;
         for (int i = 1; i <= 3; i++)
         {
             int digit = i;

@@ -69,7 +69,7 @@ public sealed class SecondPrefixTests
         options.Run((_, _) => TickResult.Nothing);
         options.AddReactor(
             "second", KeyPrefix.Of("/other/"), () => new Counter(_ticks), scope,
-            reactor => reactor.IdleTickInterval = Timeout.InfiniteTimeSpan);
+            reactor => reactor.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan);
     };
 
     private sealed class Counter(List<(string Self, string[] Members)> ticks) : IReactor

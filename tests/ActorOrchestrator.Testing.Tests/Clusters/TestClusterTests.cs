@@ -61,7 +61,7 @@ public sealed class TestClusterTests
             "RestartAsync",
             Assert.Throws<InvalidOperationException>(() => { _ = member.Send(new GetStatus()); }).Message,
             StringComparison.Ordinal);
-        await cluster.RestartAsync(member, o => o.Address = "http://new");
+        await cluster.RestartAsync(member, o => o.Advanced.Address = "http://new");
         Assert.Equal(member, await cluster.LeaderAsync());
         await cluster.RunUntilAsync(() => member.Leadership.Leader is not null);
         Assert.Equal("http://new", member.Leadership.Leader!.Member.Address);

@@ -133,7 +133,7 @@ public sealed class CampaignLoopTests
     [InlineData(false)]
     public void E17_A_successor_waits_unless_the_leader_has_resigned(bool resigns)
     {
-        var careful = new ProcessStand(_etcd, "c", options => options.TakeoverDelay = TimeSpan.FromSeconds(5));
+        var careful = new ProcessStand(_etcd, "c", options => options.Advanced.TakeoverDelay = TimeSpan.FromSeconds(5));
         _a.Stand();
         careful.Stand();
         if (resigns)
@@ -171,7 +171,7 @@ public sealed class CampaignLoopTests
     [Fact]
     public void E14_Who_is_told_to_stay_out_before_he_has_begun_to_lead_is_never_seen()
     {
-        var careful = new ProcessStand(_etcd, "c", options => options.TakeoverDelay = TimeSpan.FromSeconds(5));
+        var careful = new ProcessStand(_etcd, "c", options => options.Advanced.TakeoverDelay = TimeSpan.FromSeconds(5));
         careful.Stand();
         careful.Campaign.Tell(new GiveBack(StayOut: true));
         _etcd.Time.Advance(TimeSpan.FromSeconds(10));

@@ -58,7 +58,7 @@ public sealed class LeaderServiceTests
             o.MemberId = name;
 
             // A stop must not need it: the drain begins when the service has ended.
-            o.DrainDelay = TimeSpan.FromMinutes(10);
+            o.Advanced.DrainDelay = TimeSpan.FromMinutes(10);
         });
         services.AddHostedService(provider => new Billing(
             provider.GetRequiredService<ILeadership>(), etcd.Address!.ToString(), name, Tell));

@@ -50,9 +50,9 @@ public sealed class HostConfigurationTests : IDisposable
             """));
 
         Assert.Empty(_options.Faults);
-        Assert.Equal((0.5, false), (_options.CampaignRate, _options.StopHostOnFailure));
+        Assert.Equal((0.5, false), (_options.Advanced.CampaignRate, _options.Advanced.StopHostOnFailure));
         ReactorOptions teller = _options.Reactors[0].Options;
-        Assert.Equal((7, true), (teller.TickBurst, teller.WriteIdentical));
+        Assert.Equal((7, true), (teller.Advanced.TickBurst, teller.Advanced.WriteIdentical));
     }
 
     [Fact]
@@ -105,7 +105,8 @@ public sealed class HostConfigurationTests : IDisposable
             .AddCommandLine(["--ActorOrchestrator:bank:SessionTtl=30s"]));
 
         Assert.Empty(_options.Faults);
-        Assert.Equal([30, 20], new[] { _options.SessionTtl, _options.TxnTimeout }.Select(time => time.TotalSeconds));
+        Assert.Equal(
+            [30, 20], new[] { _options.SessionTtl, _options.Advanced.TxnTimeout }.Select(time => time.TotalSeconds));
     }
 
     [Fact]
@@ -121,7 +122,7 @@ public sealed class HostConfigurationTests : IDisposable
             ("ACTORORCHESTRATOR__BANK__SESSIONTTL", "5"), ("ACTORORCHESTRATOR__BANK__TXNTIMEOUT", "30s"),
             ("ACTORORCHESTRATOR__BANK__REACTORS", "ignored"), ("ACTORORCHESTRATOR__SESSIONTTL", "ignored"));
 
-        Assert.Equal(TimeSpan.FromSeconds(30), _options.TxnTimeout);
+        Assert.Equal(TimeSpan.FromSeconds(30), _options.Advanced.TxnTimeout);
         Assert.Equal(
             [
                 "session-ttl = 5 (ACTORORCHESTRATOR__BANK__SESSIONTTL) has no unit. Use 5ms or 5s.",

@@ -58,7 +58,9 @@ internal static partial class OptionDocument
         }
     }
 
-    private static XElement MemberOf(Type type, Option option) => Members[$"P:{type.FullName}.{option.Name}"];
+    private static XElement MemberOf(Type type, Option option) =>
+        Members.GetValueOrDefault($"P:{type.Namespace}.Advanced{type.Name}.{option.Name}")
+            ?? Members[$"P:{type.FullName}.{option.Name}"];
 
     private static string Plain(XElement element) => Spaces.Replace(
         string.Concat(element.Nodes().Select(node => node switch

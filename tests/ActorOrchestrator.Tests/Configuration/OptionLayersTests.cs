@@ -35,10 +35,11 @@ public sealed class OptionLayersTests : IDisposable
         Assert.Empty(_options.Faults);
         Assert.Equal([10, 40, 30, 20], new[]
         {
-            _options.SessionTtl, _options.TxnTimeout, _options.RequestTimeout, _options.AskTimeout,
+            _options.SessionTtl, _options.Advanced.TxnTimeout, _options.Advanced.RequestTimeout,
+            _options.Advanced.AskTimeout,
         }.Select(time => time.TotalSeconds));
         Assert.Equal(TimeSpan.FromSeconds(1), _options.Reactors[0].Options.TickInterval);
-        Assert.Equal(7, _options.Reactors[0].Options.TickBurst);
+        Assert.Equal(7, _options.Reactors[0].Options.Advanced.TickBurst);
     }
 
     [Fact]
@@ -56,7 +57,7 @@ public sealed class OptionLayersTests : IDisposable
     }
 
     [Fact]
-    public void What_is_not_understood_is_told_with_its_line()
+    public void What_is_not_understood_is_told_with_its_source()
     {
         string file = File("a.conf", """
             actororchestrator.bank {
@@ -75,14 +76,14 @@ public sealed class OptionLayersTests : IDisposable
 
         Assert.Equal(
             [
-                "AO-CFG-0001 election (:8) has no value. Set one, or remove the key.",
-                "AO-CFG-0001 session-ttl = 20 (:3) has no unit. Use 20ms or 20s.",
-                "AO-CFG-0002 Taller (:5) is not a reactor. Did you mean Teller?",
-                "AO-CFG-0002 campain-rate (:2) is not a key. Did you mean campaign-rate?",
-                "AO-CFG-0002 colour (:7) is not a key. All keys are listed in hocon/reference.conf.",
+                "AO-CFG-0001 election () has no value. Set one, or remove the key.",
+                "AO-CFG-0001 session-ttl = 20 () has no unit. Use 20ms or 20s.",
+                "AO-CFG-0002 Taller () is not a reactor. Did you mean Teller?",
+                "AO-CFG-0002 campain-rate () is not a key. Did you mean campaign-rate?",
+                "AO-CFG-0002 colour () is not a key. All keys are listed in hocon/reference.conf.",
                 "AO-CFG-0002 sesionttl (ACTORORCHESTRATOR__BANK__SESIONTTL) is not a key. Did you mean session-ttl?",
-                "AO-CFG-0002 tick-brust (:6) is not a key. Did you mean tick-burst?",
-                "AO-CFG-0003 root = bank (:4) is not a prefix. Use \"/bank/\".",
+                "AO-CFG-0002 tick-brust () is not a key. Did you mean tick-burst?",
+                "AO-CFG-0003 root = bank () is not a prefix. Use \"/bank/\".",
             ],
             Faults(file));
     }

@@ -24,7 +24,7 @@ public sealed class OrchestratorOptionsValidatorTests
     {
         OrchestratorOptions options = Bank(reactor => reactor.TickInterval = TimeSpan.Zero);
         options.SessionTtl = TimeSpan.FromMilliseconds(500);
-        options.Election = "owner/";
+        options.Advanced.Election = "owner/";
         OptionLayers.Apply("bank", options, new Hashtable
         {
             ["ACTORORCHESTRATOR__BANK__CAMPAIGNBURST"] = "11",
@@ -53,19 +53,22 @@ public sealed class OrchestratorOptionsValidatorTests
         { "AO-CFG-0001  There are 0 reactors. Allowed: 1 to 64.", o => o.Reactors.Clear() },
         { "AO-CFG-0005  Several reactors are called Teller.", o => Add(o, "Teller", "/other/") },
         { "AO-CFG-0005  Several inputs are called x.", o => o.AddInput("x", Codec.Utf8).AddInput("x", Codec.Int64) },
-        { "AO-CFG-0005  Several actors are called x.", o => o.AddShell("x", _ => null!).AddShell("x", _ => null!) },
+        { "AO-CFG-0005  Several actors are called x.", o => o.AddActor("x", _ => null!).AddActor("x", _ => null!) },
         { "AO-CFG-0004  The prefix /bank/__ao__/x/ of Spy lies in __ao__", o => Add(o, "Spy", "/bank/__ao__/x/") },
         { "AO-CFG-0001  member-id = \"a/b\" (code) is not a segment of a key.", o => o.MemberId = "a/b" },
-        { "AO-CFG-0003  reserved-path = \"/x\" (code) is not a path below a prefix.", o => o.ReservedPath = "/x" },
-        { "AO-CFG-0003  members = \"/\" (code) is not a path of a key.", o => o.Members = "/" },
+        {
+            "AO-CFG-0003  reserved-path = \"/x\" (code) is not a path below a prefix.",
+            o => o.Advanced.ReservedPath = "/x"
+        },
+        { "AO-CFG-0003  members = \"/\" (code) is not a path of a key.", o => o.Advanced.Members = "/" },
         { "AO-CFG-0001  AddMigration(to: 2) leads beyond schema-version = 1.", o => o.AddMigration(2, _ => []) },
         {
             "AO-CFG-0001  lease-margin = 6 s (code) is above session-ttl / 2. Allowed: 200 ms to session-ttl / 2.",
-            o => o.LeaseMargin = TimeSpan.FromSeconds(6)
+            o => o.Advanced.LeaseMargin = TimeSpan.FromSeconds(6)
         },
         {
             "AO-CFG-0001  takeover-delay = 11 s (code) is above session-ttl. Allowed: 0 s to session-ttl;",
-            o => o.TakeoverDelay = TimeSpan.FromSeconds(11)
+            o => o.Advanced.TakeoverDelay = TimeSpan.FromSeconds(11)
         },
         {
             "AO-CFG-0001  session-ttl = 2500 ms (code) is not in whole seconds.",
@@ -73,11 +76,11 @@ public sealed class OrchestratorOptionsValidatorTests
         },
         {
             "AO-CFG-0001  schema-version = 0 (code) is below 1. Allowed: 1 at least; 1 is the default.",
-            o => o.SchemaVersion = 0
+            o => o.Advanced.SchemaVersion = 0
         },
         {
             "AO-CFG-0001  reactors.Teller.watch-silent = 10 s (default) is not above watch-idle.",
-            o => o.Reactors[0].Options.WatchIdle = TimeSpan.FromSeconds(10)
+            o => o.Reactors[0].Options.Advanced.WatchIdle = TimeSpan.FromSeconds(10)
         },
         {
             "AO-CFG-0001  reactors.Teller.tick-interval = infinite (code) has no end.",
@@ -98,7 +101,7 @@ public sealed class OrchestratorOptionsValidatorTests
 
     [Fact]
     public void An_idle_reactor_may_wait_for_ever() =>
-        Assert.Null(Message(Bank(reactor => reactor.IdleTickInterval = Timeout.InfiniteTimeSpan)));
+        Assert.Null(Message(Bank(reactor => reactor.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan)));
 
     [Fact]
     public void An_orchestrator_of_ones_own_is_checked_alike()

@@ -60,7 +60,7 @@ public sealed class ReferenceConfTests
         Assert.All(all, option =>
         {
             Assert.Equal(option.Default, option.Get(options));
-            Assert.Equal(option.Default is not null, sources.Of(option.Name) is { Line: > 0 });
+            Assert.Equal(option.Default is not null, sources.Of(option.Name) is not null);
         });
     }
 

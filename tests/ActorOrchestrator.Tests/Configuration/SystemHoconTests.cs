@@ -40,8 +40,9 @@ public sealed class SystemHoconTests : IDisposable
 
         Assert.Equal(
             [30, 20, 40],
-            new[] { options.SessionTtl, options.TxnTimeout, options.AskTimeout }.Select(time => time.TotalSeconds));
-        Assert.Equal(7, options.Reactors[0].Options.TickBurst);
+            new[] { options.SessionTtl, options.Advanced.TxnTimeout, options.Advanced.AskTimeout }
+                .Select(time => time.TotalSeconds));
+        Assert.Equal(7, options.Reactors[0].Options.Advanced.TickBurst);
         await host.StopAsync().WaitAsync(Hosts.Long);
     }
 
@@ -51,7 +52,7 @@ public sealed class SystemHoconTests : IDisposable
     public async Task Its_mistakes_stop_the_start_with_all_others(bool isWithAkka)
     {
         using IHost host = Hosts.Build(services => Hosts.AddBank(
-            services, isWithAkka, o => o.TxnTimeout = default,
+            services, isWithAkka, o => o.Advanced.TxnTimeout = default,
             "actororchestrator.bank { campain-rate = 1, ask-timeout = 3, session-ttl = 1s, drain-timeout { a = 1 } }"));
 
         OptionsValidationException refused =

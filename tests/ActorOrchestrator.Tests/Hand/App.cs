@@ -11,12 +11,12 @@ internal static class App
 
     public static readonly KeySchema Schema = KeySchema.Under(Prefix);
 
-    public static readonly KeyFamily<string, long> Numbers = Schema.Family<string, long>("n/{id}", Codec.Int64);
+    public static readonly KeyFamily<string, long> Numbers = Schema.Table<string, long>("n/{id}", Codec.Int64);
 
-    public static readonly KeyFamily<string, string> Texts = Schema.Family<string, string>("t/{id}", Codec.Utf8);
+    public static readonly KeyFamily<string, string> Texts = Schema.Table<string, string>("t/{id}", Codec.Utf8);
 
     public static readonly KeyFamily<string, string> Live =
-        Schema.Family<string, string>("live/{id}", Codec.Utf8, KeyScope.LeaseBound);
+        Schema.Table<string, string>("live/{id}", Codec.Utf8, KeyScope.LeaseBound);
 
     public static readonly ReservedKeys Reserved = new(Prefix, "__ao__");
 

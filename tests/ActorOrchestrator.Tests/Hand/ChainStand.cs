@@ -7,7 +7,7 @@ internal sealed class ChainStand
 {
     public ChainStand(int maxOps = 128)
     {
-        var options = new ReactorOptions { MaxOps = maxOps };
+        var options = new ReactorOptions { Advanced = { MaxOps = maxOps } };
         Chain = new TxnChain(TxnForm.Of(TreeStand.Fence, TreeStand.Fence.LeaseId, Tree.Context.Keys, options), "inc");
         Chain.Rebase(App.At(10));
         Pending = new PendingGroups(Chain, options);

@@ -30,7 +30,7 @@ internal sealed class RootStand
 
             options.Shells.Add(new ActorRegistration("x", _ => Akka.Actor.Props.Empty));
             options.Shells.Add(new ActorRegistration("y", _ => Akka.Actor.Props.Empty));
-            options.SchemaVersion = 0; // The version of an empty store.
+            options.Advanced.SchemaVersion = 0; // The version of an empty store.
         });
         _opened = process.Register();
         Setting = process.Setting with { Fail = (code, _, exit) => Failures.Add((code, exit)) };

@@ -12,7 +12,7 @@ internal sealed class StateStand
     {
         Tree = new TreeStand(options =>
         {
-            options.IdleTickInterval = Timeout.InfiniteTimeSpan; // Ticks have a reason that the test knows.
+            options.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan; // Ticks have a reason that the test knows.
             configure?.Invoke(options);
         });
         Loop = new StateLoop(Tree.Carrier, Tree.Spec.State with { Tree = Tree.Context with { Scope = scope } });

@@ -25,7 +25,7 @@ internal sealed class TreeStand
         configure?.Invoke(options);
         Carrier = new HandCarrier(Time);
         var keys = TreeKeys.Of(App.Prefix, App.Reserved, "m", "r");
-        var telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.SlowTick);
+        var telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.Advanced.SlowTick);
         Context = new TreeContext("r", ReactorScope.Owner, options, keys, Time, telemetry, new Pauses(new Random(1)))
         {
             Watchdog = new Watchdog(Time, Hangs.Add),

@@ -17,7 +17,7 @@ public sealed class DrainTests
     {
         var slow = new SlowService();
         using IHost host = Hosts.Build(services => Hosts
-            .AddBank(services, isWithAkka, o => o.DrainDelay = TimeSpan.FromMilliseconds(10))
+            .AddBank(services, isWithAkka, o => o.Advanced.DrainDelay = TimeSpan.FromMilliseconds(10))
             .AddHostedService(_ => slow));
         await host.StartAsync().WaitAsync(Hosts.Long);
         slow.Last = DrainedAsync(host.Services.GetRequiredService<IOrchestrator>());
@@ -33,7 +33,7 @@ public sealed class DrainTests
     public async Task A_request_to_an_ended_system_is_refused_at_once(bool isWithAkka)
     {
         using IHost host = Hosts.Build(services =>
-            Hosts.AddBank(services, isWithAkka, o => o.AskTimeout = TimeSpan.FromMinutes(10)));
+            Hosts.AddBank(services, isWithAkka, o => o.Advanced.AskTimeout = TimeSpan.FromMinutes(10)));
         await host.StartAsync().WaitAsync(Hosts.Long);
         IOrchestrator bank = host.Services.GetRequiredService<IOrchestrator>();
         await host.Services.GetRequiredService<ActorSystem>().Terminate().WaitAsync(Hosts.Long);
@@ -54,7 +54,7 @@ public sealed class DrainTests
     public async Task A_phase_timeout_of_the_application_does_not_cut_the_drain(bool isWithAkka)
     {
         using IHost host = Hosts.Build(services => Hosts.AddBank(
-            services, isWithAkka, o => o.ResignDrain = TimeSpan.FromMinutes(2),
+            services, isWithAkka, o => o.Advanced.ResignDrain = TimeSpan.FromMinutes(2),
             "akka.coordinated-shutdown.phases.before-service-unbind.timeout = 1s"));
         await host.StartAsync().WaitAsync(Hosts.Long);
 

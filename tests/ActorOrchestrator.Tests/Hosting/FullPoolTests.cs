@@ -22,6 +22,33 @@ public sealed class FullPoolTests
     }
 
     [Fact]
+    public async Task A_leader_with_a_full_pool_keeps_its_session_with_TLS_and_a_login_when_a_member_is_lost()
+    {
+        await using ServerCluster cluster =
+            await ServerCluster.StartAsync(new() { Members = 3, Tls = true, Flags = ["--bcrypt-cost=4"] });
+        string endpoints = string.Join(',', cluster.Members.Select(member => member.Endpoint));
+        string connection = $"Endpoints={endpoints};CaFile={cluster.Members[0].Tls!.CaFile}";
+        ServerProcess follower;
+        await using (var admin = EtcdClient.Connect(connection))
+        {
+            var atFirst = new CallOptions { Endpoint = cluster.Members[0].Endpoint };
+            StatusResponse first = await admin.Maintenance.StatusAsync(atFirst);
+            follower = cluster.Members[first.Leader == first.Header.MemberId ? 1 : 0];
+            await admin.Auth.UserAddAsync(new() { Name = "root", Password = "tea" });
+            await admin.Auth.UserGrantRoleAsync(new() { User = "root", Role = "root" });
+            await admin.Auth.EnableAsync(new());
+        }
+
+        await using ToolProcess leader = Program.Start(nameof(StarvedLeader), $"{connection};User=root;Password=tea");
+        await leader.LineAsync(line => line is "full", "its tenure");
+        await follower.KillAsync();
+        await RealTime.DelayAsync(StarvedLeader.Ttl * 2);
+
+        Assert.False(leader.HasExited, leader.Output);
+        Assert.DoesNotContain("over", leader.Output.Split('\n'));
+    }
+
+    [Fact]
     public async Task A_leader_with_a_full_pool_keeps_its_session_and_learns_when_it_is_cut_off()
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());

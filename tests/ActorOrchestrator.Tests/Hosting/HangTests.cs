@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Tests.Hosting;
 public sealed class HangTests : IDisposable
 {
     private static readonly KeyFamily<string, long> Ticks =
-        KeySchema.Under(Hosts.Prefix).Family<string, long>("tick/{member}", Codec.Int64);
+        KeySchema.Under(Hosts.Prefix).Table<string, long>("tick/{member}", Codec.Int64);
 
     private readonly ManualResetEventSlim _released = new();
     private readonly TaskCompletionSource<TickContext> _hung = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -31,7 +31,7 @@ public sealed class HangTests : IDisposable
             {
                 services.AddActorOrchestrator(name, o => o.UseEmbeddedEtcd().AddReactor(
                     "r", Hosts.Prefix, () => new Hanging(this, where),
-                    configure: r => r.TickBudget = TimeSpan.FromSeconds(1)).MemberId = name);
+                    configure: r => r.Advanced.TickBudget = TimeSpan.FromSeconds(1)).MemberId = name);
             }
 
             services.AddHealthChecks().AddActorOrchestrator();
@@ -63,7 +63,7 @@ public sealed class HangTests : IDisposable
             {
                 services.AddActorOrchestrator(name, o => o
                     .UseEtcd(_ => etcd.Address!, null, hasSocket ? null : _ => etcd.OpenTransport())
-                    .AddReactor<Teller>(Hosts.Prefix, configure: r => r.TickBudget = TimeSpan.FromSeconds(1))
+                    .AddReactor<Teller>(Hosts.Prefix, configure: r => r.Advanced.TickBudget = TimeSpan.FromSeconds(1))
                     .AddMigration(to: 1, _ => Step(name)).MemberId = name);
             }
 

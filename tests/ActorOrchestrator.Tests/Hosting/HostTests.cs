@@ -82,7 +82,8 @@ public sealed class HostTests
     [Fact]
     public async Task A_wrong_configuration_stops_the_start_with_all_its_errors()
     {
-        using IHost host = Hosts.Build(services => services.AddActorOrchestrator("bank", o => o.TxnTimeout = default));
+        using IHost host =
+            Hosts.Build(services => services.AddActorOrchestrator("bank", o => o.Advanced.TxnTimeout = default));
 
         OptionsValidationException refused =
             await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync());

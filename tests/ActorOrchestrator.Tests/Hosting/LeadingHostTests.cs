@@ -32,7 +32,7 @@ public sealed class LeadingHostTests
             services.AddActorOrchestrator("bank", o => o
                 .UseEmbeddedEtcd()
                 .AddReactor("teller", Hosts.Prefix, () => new Ticking(_ticked))
-                .AddShell("shell", _ => EarActor.Props([])));
+                .AddActor("shell", _ => EarActor.Props([])));
         });
         await host.StartAsync().WaitAsync(Hosts.Long);
         IOrchestrator bank = host.Services.GetRequiredService<IOrchestrator>();
@@ -50,7 +50,7 @@ public sealed class LeadingHostTests
     private static async Task<ISubmitReply> SubmitAsync(IOrchestrator bank, string name, string money)
     {
         KeyFamily<string, string> accounts = KeySchema.Under(Hosts.Prefix)
-            .Family<string, string>("account/{name}", Codec.Utf8);
+            .Table<string, string>("account/{name}", Codec.Utf8);
         return await bank.AskAsync(
             new Submit([PatchGroup.Named("open").Mutate(accounts, name, _ => Patch.Set(money))]));
     }

@@ -21,7 +21,7 @@ public sealed class ReactorActorTests : TestKit
     {
         TestProbe probe = CreateTestProbe();
         await using JobService service = await JobService.StartAsync(o => o.AddReactorActor(
-            "probe", Hosts.Prefix, _ => ForwardActor.Props(probe), configure: r => r.TickBudget = Hosts.Long));
+            "probe", Hosts.Prefix, _ => ForwardActor.Props(probe), configure: r => r.Advanced.TickBudget = Hosts.Long));
 
         ReactorTick first = await probe.ExpectMsgAsync<ReactorTick>(RealTime.Patience);
         IActorRef firstSender = probe.LastSender;
@@ -60,7 +60,7 @@ public sealed class ReactorActorTests : TestKit
     public async Task An_actor_that_does_not_reply_in_its_budget_costs_the_leadership()
     {
         await using JobService service = await JobService.StartAsync(o => o.AddReactorActor<Moody>(
-            Hosts.Prefix, configure: r => r.TickBudget = TimeSpan.FromMilliseconds(500)));
+            Hosts.Prefix, configure: r => r.Advanced.TickBudget = TimeSpan.FromMilliseconds(500)));
         await RealTime.UntilAsync(async () => await service.Orchestrator()
             .AskAsync(new OrchestratorProtocol.SendInput("blocks")) is OrchestratorProtocol.InputAccepted);
 

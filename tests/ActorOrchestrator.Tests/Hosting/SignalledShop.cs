@@ -26,7 +26,7 @@ internal static class SignalledShop
         Add(builder.Services, way, prefix, o =>
         {
             o.UseEtcd(etcd).AddReactor("worker", prefix.Below("job"), () => new Worker(prefix), ReactorScope.Member);
-            o.Root = prefix;
+            o.Advanced.Root = prefix;
             o.DrainTimeout = way is "cut" ? TimeSpan.FromSeconds(1) : TimeSpan.FromMinutes(1);
         });
 

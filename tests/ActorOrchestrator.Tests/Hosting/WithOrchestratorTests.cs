@@ -51,7 +51,8 @@ public sealed class WithOrchestratorTests
     public async Task A_wrong_configuration_stops_the_start()
     {
         using IHost host = Hosts.Build(services => services.AddAkka("app", akka => akka
-            .WithOrchestrator<Teller>("a", Hosts.Prefix, o => o.UseEtcd(Hosts.Nowhere()), r => r.TickBurst = 0)));
+            .WithOrchestrator<Teller>(
+                "a", Hosts.Prefix, o => o.UseEtcd(Hosts.Nowhere()), r => r.Advanced.TickBurst = 0)));
 
         OptionsValidationException refused =
             await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync());

@@ -46,7 +46,7 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
                 o.UseEtcd(_ => etcd.Address!, null, _ => etcd.OpenTransport()).MemberId = member;
 
                 // Nothing here is about time, and a busy machine must not cost a session or a reply.
-                (o.SessionTtl, o.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
+                (o.SessionTtl, o.Advanced.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
                 (own ?? configure)(o);
             })
             .AddHealthChecks().AddActorOrchestrator());

@@ -50,7 +50,7 @@ public sealed class LeaderHandoverTests
         {
             o.AddReactor("blocking", KeyPrefix.Of("/app/"), () => new BlockingReactor(blocker))
                 .AddLeaderActor<Teller>("teller").AddMessage<Add>().AddMessage<Sum>();
-            o.ResignDrain = resignDrain;
+            o.Advanced.ResignDrain = resignDrain;
         });
 
     private static async Task<Task<IResignReply>> BeginResignAsync(JobService service, Blocker blocker)

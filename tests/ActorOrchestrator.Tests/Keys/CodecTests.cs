@@ -106,7 +106,7 @@ public sealed class CodecTests
     public void D2_A_value_is_read_once_however_many_snapshots_have_it()
     {
         var codec = new CountingCodec();
-        KeyFamily<string, long> family = KeySchema.Under(App.Prefix).Family<string, long>("n/{id}", codec);
+        KeyFamily<string, long> family = KeySchema.Under(App.Prefix).Table<string, long>("n/{id}", codec);
         KeyState state = App.Number("a", 5, 3);
 
         for (int revision = 3; revision < 6; revision++)

@@ -36,7 +36,7 @@ public sealed class KeySchemaTests
     public void An_id_has_the_key_that_it_was_read_from()
     {
         KeyFamily<long, string> numbers =
-            KeySchema.Under(KeyPrefix.Of("/p")).Family<long, string>("n/{id}", Codec.Utf8);
+            KeySchema.Under(KeyPrefix.Of("/p")).Table<long, string>("n/{id}", Codec.Utf8);
 
         Assert.Equal(EtcdKey.Of("/p/n/-7"), numbers.At(-7).Key);
         Assert.True(numbers.TryParse(EtcdKey.Of("/p/n/-7"), out long id));
@@ -55,7 +55,7 @@ public sealed class KeySchemaTests
         var schema = KeySchema.Under(KeyPrefix.Of("/p"));
 
         Assert.Contains("use Single", Assert.Throws<ArgumentException>(
-            () => schema.Family<string, string>("a", Codec.Utf8)).Message);
+            () => schema.Table<string, string>("a", Codec.Utf8)).Message);
         Assert.Contains("use Table", Assert.Throws<ArgumentException>(
             () => schema.Single("a/{id}", Codec.Utf8)).Message);
         Assert.Equal(EtcdKey.Of("/p/a/b"), schema.Single("a/b", Codec.Utf8).Key);
@@ -88,7 +88,7 @@ public sealed class KeySchemaTests
     {
         if (template.Contains('{', StringComparison.Ordinal))
         {
-            schema.Family<string, string>(template, Codec.Utf8);
+            schema.Table<string, string>(template, Codec.Utf8);
         }
         else
         {

@@ -7,8 +7,8 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Tests.Keys;
 
 /// <summary>
-/// Goal: a newer name means the same as its older twin.
-/// Method: both are used side by side; messages go through a simulated member.
+/// Goal: names keep their meaning in JSON, conversions and messages.
+/// Method: messages go through a simulated member.
 /// </summary>
 public sealed class TwinTests
 {
@@ -26,7 +26,7 @@ public sealed class TwinTests
     {
         PatchResult result = Patch.Abort("SOLD", "It is sold out.");
 
-        Assert.Equal<PatchEnd>(Patch.Abort("SOLD", "It is sold out."), result);
+        Assert.Equal<PatchResult>(Patch.Abort("SOLD", "It is sold out."), result);
         Assert.Equal<PatchResult<long>>(Patch.Abort("SOLD", "It is sold out."), result);
     }
 

@@ -61,7 +61,7 @@ public sealed class MailboxTests
     public async Task The_next_leader_gets_the_messages_that_a_leader_actor_has_left()
     {
         await using JobService service = await JobService.StartAsync(o => o.AddLeaderActor<Recorder>("recorder")
-            .AddMessage<Add>().AddMessage<Sum>().AddMessage<Do>().ResignDrain = RealTime.Patience);
+            .AddMessage<Add>().AddMessage<Sum>().AddMessage<Do>().Advanced.ResignDrain = RealTime.Patience);
         await Proxy("a").Ask<Sum>(new Add(0), RealTime.Patience);
         await service.AddAsync("b");
         Proxy("b").Tell(new Do("until stopping"), ActorRefs.NoSender);

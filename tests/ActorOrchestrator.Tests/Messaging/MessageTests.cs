@@ -87,7 +87,7 @@ public sealed class MessageTests
     {
         await using JobService service = await JobService.StartAsync(
             o => o.AddLeaderActor<Cashier>("cashier").AddMessage<Add>().AddMessage<Sum>()
-                .ResignDrain = RealTime.Patience);
+                .Advanced.ResignDrain = RealTime.Patience);
         Sum first = await AskAsync("a");
         await service.AddAsync("b");
         Assert.Equal(first, await AskAsync("b"));

@@ -20,7 +20,7 @@ public sealed class InboxAndScheduleAlertTests : StoredJobsTest
     public void Four_fifths_of_a_limit_by_weight_are_an_alert_for_the_leader_and_for_a_reader(
         int limit, int total, string alert)
     {
-        var options = new OrchestratorOptions { TotalInboxLimit = total };
+        var options = new OrchestratorOptions { Advanced = { TotalInboxLimit = total } };
         options.AddJobs<int, int>("k", _ => Task.CompletedTask, kind => kind.InboxLimit = limit);
         Run(FillAndEmptyAsync, InboxLimits.Of(options));
 

@@ -15,10 +15,10 @@ public static class Bank
     private static readonly KeySchema Schema = KeySchema.Under(KeyPrefix.Of("/bank/"));
 
     public static readonly KeyFamily<string, long> Balances =
-        Schema.Family<string, long>("account/{id}", Codec.Int64);
+        Schema.Table<string, long>("account/{id}", Codec.Int64);
 
     public static readonly KeyFamily<string, Transfer> Orders =
-        Schema.Family<string, Transfer>("order/{id}", Codec.Json(BankJson.Default.Transfer));
+        Schema.Table<string, Transfer>("order/{id}", Codec.Json(BankJson.Default.Transfer));
 }
 
 public sealed class Teller : IReactor

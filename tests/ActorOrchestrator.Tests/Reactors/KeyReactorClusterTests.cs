@@ -10,11 +10,11 @@ public sealed class KeyReactorClusterTests
 {
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/tower/");
     private static readonly KeySchema Schema = KeySchema.Under(Prefix);
-    private static readonly KeyFamily<string, long> Bells = Schema.Family<string, long>("bell/{id}", Codec.Int64);
-    private static readonly KeyFamily<string, long> Stuck = Schema.Family<string, long>("stuck/{id}", Codec.Int64);
-    private static readonly KeyFamily<string, long> Broken = Schema.Family<string, long>("broken/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Bells = Schema.Table<string, long>("bell/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Stuck = Schema.Table<string, long>("stuck/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Broken = Schema.Table<string, long>("broken/{id}", Codec.Int64);
     private static readonly KeyFamily<string, DateTimeOffset> Rung =
-        Schema.Family<string, DateTimeOffset>("rung/{id}", Codec.DateTimeOffset);
+        Schema.Table<string, DateTimeOffset>("rung/{id}", Codec.DateTimeOffset);
 
     [Fact]
     public async Task A_key_that_is_due_is_looked_at_without_a_change()

@@ -10,8 +10,8 @@ public sealed class KeyReactorTests
 {
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/copy/");
     private static readonly KeySchema Schema = KeySchema.Under(Prefix);
-    private static readonly KeyFamily<string, long> Numbers = Schema.Family<string, long>("number/{id}", Codec.Int64);
-    private static readonly KeyFamily<string, long> Copies = Schema.Family<string, long>("copy/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Numbers = Schema.Table<string, long>("number/{id}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Copies = Schema.Table<string, long>("copy/{id}", Codec.Int64);
 
     private readonly Copier _copier = new();
     private readonly ReactorTester _tester;

@@ -47,7 +47,8 @@ public sealed class TroubleTests
     [Fact]
     public void A_quiet_watch_is_asked_before_it_is_given_up()
     {
-        var bank = new SimulatedBank("quiet", new ReactorOptions { WatchSilent = TimeSpan.FromSeconds(6) });
+        var bank =
+            new SimulatedBank("quiet", new ReactorOptions { Advanced = { WatchSilent = TimeSpan.FromSeconds(6) } });
 
         // Heard of between two looks: the first one finds nothing to ask for, the second one a long silence.
         bank.Etcd.Foreign(new ForeignWrite("/bank/note/b", "hello"));
@@ -61,9 +62,7 @@ public sealed class TroubleTests
     {
         var bank = new SimulatedBank("lag", new ReactorOptions
         {
-            LagLimit = 2,
-            WatchIdle = TimeSpan.FromMinutes(9),
-            WatchSilent = TimeSpan.FromMinutes(10),
+            Advanced = { LagLimit = 2, WatchIdle = TimeSpan.FromMinutes(9), WatchSilent = TimeSpan.FromMinutes(10) },
         });
 
         for (int i = 0; i < 3; i++)

@@ -19,7 +19,7 @@ internal static class CommandRows
     private static readonly TimeSpan Burst = TimeSpan.FromSeconds(1);
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/commands/");
     private static readonly KeyFamily<string, string> Jobs =
-        KeySchema.Under(Prefix).Family<string, string>("job/{id}", Codec.Utf8);
+        KeySchema.Under(Prefix).Table<string, string>("job/{id}", Codec.Utf8);
 
     /// <summary>Writes of new keys through the leader and through a follower, beside bare puts.</summary>
     public static async IAsyncEnumerable<Figure> WritesAsync(int seed)

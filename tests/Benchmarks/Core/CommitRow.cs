@@ -16,7 +16,7 @@ internal static class CommitRow
 
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/commit/");
     private static readonly KeyFamily<int, long> Numbers =
-        KeySchema.Under(Prefix).Family<int, long>("n/{id}", Codec.Int64);
+        KeySchema.Under(Prefix).Table<int, long>("n/{id}", Codec.Int64);
 
     public static async IAsyncEnumerable<Figure> RunAsync(int seed)
     {

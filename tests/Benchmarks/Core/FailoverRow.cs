@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorOrchestrator;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Etcd.Protocol;
 using Benchmarks.Etcd;
 
@@ -67,11 +67,11 @@ internal static class FailoverRow
             _members = [.. Enumerable.Range(0, 2).Select(i =>
             {
                 var options = new EtcdClientOptions { Endpoints = { etcd.Endpoint } };
-                _networks[i] = new CutTransport(new H2Transport(H2TransportOptions.From(options)));
+                _networks[i] = new CutTransport(new NetworkTransport(options));
                 _clients[i] = new EtcdClient(options, _networks[i]);
                 return new Live($"{name}-{i}", _clients[i], seed + i, o =>
                 {
-                    (o.SessionTtl, o.CampaignRate, o.CampaignBurst) = (Ttl, 10, 10);
+                    (o.SessionTtl, o.Advanced.CampaignRate, o.Advanced.CampaignBurst) = (Ttl, 10, 10);
                     o.AddReactor("lead", _prefix, () => new Ticks((_, context) => OnTick(i, context)));
                 });
             })];

@@ -41,9 +41,9 @@ internal sealed class HandLoops
         var options = new ReactorOptions
         {
             TickInterval = TimeSpan.Zero,
-            IdleTickInterval = Timeout.InfiniteTimeSpan,
+            Advanced = { IdleTickInterval = Timeout.InfiniteTimeSpan },
         };
-        var reserved = new ReservedKeys(prefix, "__ao__", options.ShardSegments);
+        var reserved = new ReservedKeys(prefix, "__ao__", options.Advanced.ShardSegments);
         var keys = TreeKeys.Of(prefix, reserved, "bench", "bench");
         var telemetry = new TreeTelemetry(new Instruments(), NullLogger.Instance, "bench", TimeSpan.FromSeconds(10));
         var permit = new WritePermit("0123456789abcdef", null, new FenceGate(null, static () => true), Lease: 1);
@@ -53,7 +53,8 @@ internal sealed class HandLoops
             {
                 Watchdog = new Watchdog(EtcdDefaults.Clock, static reason => throw new TimeoutException(reason)),
             },
-            new SnapshotForm(keys, permit.Incarnation, new OrchestratorOptions().MemberCodec, TimeSpan.FromSeconds(5)),
+            new SnapshotForm(
+                keys, permit.Incarnation, new OrchestratorOptions().Advanced.MemberCodec, TimeSpan.FromSeconds(5)),
             permit, static () => 0, Nobody);
     }
 

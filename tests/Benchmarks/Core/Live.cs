@@ -15,7 +15,7 @@ internal sealed class Live : IAsyncDisposable
 
     public Live(string name, IEtcdClient etcd, int seed, Action<OrchestratorOptions> configure)
     {
-        var options = new OrchestratorOptions { MemberId = name, StopHostOnFailure = false };
+        var options = new OrchestratorOptions { MemberId = name, Advanced = { StopHostOnFailure = false } };
         options.UseEtcd(etcd);
         configure(options);
         _services = new ServiceCollection().AddSingleton(new Random(seed)).BuildServiceProvider();
@@ -27,7 +27,7 @@ internal sealed class Live : IAsyncDisposable
         foreach (ReactorOptions reactor in Own.Setting.Options.Reactors.Select(one => one.Options))
         {
             // Users cannot switch the limit off; here it would be what is measured.
-            reactor.TickInterval = reactor.IdleTickInterval == Timeout.InfiniteTimeSpan
+            reactor.TickInterval = reactor.Advanced.IdleTickInterval == Timeout.InfiniteTimeSpan
                 ? TimeSpan.Zero
                 : reactor.TickInterval;
         }
@@ -61,5 +61,6 @@ internal sealed class Ticks(Func<Snapshot, TickContext, TickResult> tick) : IRea
         context.Draining ? TickResult.Finish() : tick(snapshot, context);
 
     /// <summary>Ticks as often as there is something to do, and never else.</summary>
-    public static void Unlimited(ReactorOptions options) => options.IdleTickInterval = Timeout.InfiniteTimeSpan;
+    public static void Unlimited(ReactorOptions options) =>
+        options.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan;
 }

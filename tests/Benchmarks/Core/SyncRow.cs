@@ -38,7 +38,8 @@ internal static class SyncRow
         {
             double one = await Rounds.MillisecondsAsync(() => ReadAsync(client, int.MaxValue)).ConfigureAwait(false);
             (double first, double late) = await SyncAsync(client, seed).ConfigureAwait(false);
-            double pages = await Rounds.MillisecondsAsync(() => ReadAsync(client, new ReactorOptions().PageKeys))
+            double pages =
+                await Rounds.MillisecondsAsync(() => ReadAsync(client, new ReactorOptions().Advanced.PageKeys))
                 .ConfigureAwait(false);
             return [one, first, pages, late];
         }).ConfigureAwait(false);
@@ -88,7 +89,8 @@ internal static class SyncRow
     private static async Task ReadAsync(EtcdClient client, int pageKeys)
     {
         var options = new ReactorOptions();
-        var pages = new PagePlan(Prefix.Range, pageKeys, Math.Max(pageKeys, options.PageKeysMax), options.PageBytes);
+        var pages = new PagePlan(
+            Prefix.Range, pageKeys, Math.Max(pageKeys, options.Advanced.PageKeysMax), options.Advanced.PageBytes);
         RangeRequest next = pages.First();
         while (pages.Take(await client.Kv.RangeAsync(next, Store.Slow).ConfigureAwait(false)))
         {

@@ -66,7 +66,7 @@ internal static class TickRow
     private static double Evaluate(IEtcdClient etcd)
     {
         var schema = KeySchema.Under(Prefix);
-        KeyFamily<int, long> numbers = schema.Family<int, long>("{id}", Codec.Int64);
+        KeyFamily<int, long> numbers = schema.Table<int, long>("{id}", Codec.Int64);
         StateSpec spec = HandLoops.State(Prefix);
         var commits = new TxnSpec(spec.Tree, spec.Permit, etcd, TimeSpan.FromSeconds(10), "1", HandLoops.Nobody);
         var state = new EtcdState(spec.Form, spec.Tree.Time);

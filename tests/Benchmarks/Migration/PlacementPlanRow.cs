@@ -68,7 +68,7 @@ internal static class PlacementPlanRow
             }
         }
 
-        var tester = new ReactorTester(new Writer(puts), Keys.Root, reactor => reactor.MaxOps = 10_000);
+        var tester = new ReactorTester(new Writer(puts), Keys.Root, reactor => reactor.Advanced.MaxOps = 10_000);
         tester.Tick();
         return tester.Snapshot;
 

@@ -21,6 +21,8 @@ public sealed class ReleasedProgram
 
     public static ReleasedProgram V040 { get; } = new("0.4.0", "de188427");
 
+    public static ReleasedProgram V050 { get; } = new("0.5.0", "b894e681");
+
     public string Version { get; }
 
     /// <summary>The first call compiles the release's core library, which takes up to a minute.</summary>

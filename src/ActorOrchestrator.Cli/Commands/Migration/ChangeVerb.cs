@@ -1,8 +1,10 @@
 using System.CommandLine;
+using System.Text;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Master;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -26,11 +28,18 @@ internal abstract class ChangeVerb : MigrationVerb
     protected static async Task<string> ReadTextAsync(Shell shell, string file, CancellationToken stop)
     {
         using StreamReader reader = file is "-"
-            ? new StreamReader(shell.In)
-            : new StreamReader(Path.GetFullPath(file, Path.GetFullPath(shell.Folder)));
+            ? new StreamReader(shell.In, FileText.Strict)
+            : new StreamReader(Path.GetFullPath(file, Path.GetFullPath(shell.Folder)), FileText.Strict);
 
-        // The terminal cannot be told to stop reading; whoever waits for it can.
-        return await reader.ReadToEndAsync(CancellationToken.None).WaitAsync(stop);
+        try
+        {
+            // The terminal cannot be told to stop reading; whoever waits for it can.
+            return await reader.ReadToEndAsync(CancellationToken.None).WaitAsync(stop);
+        }
+        catch (DecoderFallbackException foreign)
+        {
+            throw new IOException($"{(file is "-" ? "The input" : file)} {FileText.Problem} {FileText.Fix}", foreign);
+        }
     }
 
     /// <summary>Asks the database servers for what the plan needs.</summary>

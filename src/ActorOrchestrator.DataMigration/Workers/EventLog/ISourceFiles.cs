@@ -21,10 +21,8 @@ internal interface ISourceFiles
     string ReadText(string path)
     {
         byte[] bytes = new byte[Length(path)];
-        var text = FileText.Of(bytes.AsSpan(0, Read(path, 0, bytes)));
-        return text.Text ?? throw new RunnerException(
-            "AO-WRK-4212",
-            $"{path}, line {text.Line}, {text.Problem} {FileText.Fix} Then run ao dm task resume <task>.");
+        return FileText.Of(bytes.AsSpan(0, Read(path, 0, bytes))) ?? throw new RunnerException(
+            "AO-WRK-4212", $"{path} {FileText.Problem} {FileText.Fix} Then run ao dm task resume <task>.");
     }
 
     /// <summary>Writes at a position; what was behind it is gone. Folders are made.</summary>

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.DataMigration.Workers.Sync;
-using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Workers.EventLog;
 
@@ -19,7 +18,7 @@ internal sealed class LineParser
     /// <exception cref="JsonException">The line is no event; it says at which byte.</exception>
     public LogEvent? Parse(ReadOnlySpan<byte> line, LogPosition begin, LogPosition end)
     {
-        line = FileText.WithoutMark(line);
+        line = line.StartsWith(Encoding.UTF8.Preamble) ? line[Encoding.UTF8.Preamble.Length..] : line;
         ReadOnlySpan<byte> text = line.TrimStart(" \t\r"u8);
         if (text.IsEmpty || text[0] is (byte)'#')
         {

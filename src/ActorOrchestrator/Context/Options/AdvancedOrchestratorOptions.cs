@@ -1,79 +1,139 @@
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Snapshots;
+
 namespace ActorOrchestrator;
 
-/// <summary>The rarely needed part of <see cref="OrchestratorOptions"/>, which stores the values.</summary>
+/// <summary>The rarely needed part of <see cref="OrchestratorOptions"/>.</summary>
 /// <example><code>o.Advanced.AskTimeout = TimeSpan.FromSeconds(30);</code></example>
 public sealed class AdvancedOrchestratorOptions
 {
-    private readonly OrchestratorOptions _all;
+    private readonly OptionSources _sources;
 
-    internal AdvancedOrchestratorOptions(OrchestratorOptions all) => _all = all;
+    internal AdvancedOrchestratorOptions(OptionSources sources) => _sources = sources;
 
-    /// <inheritdoc cref="OrchestratorOptions.Root"/>
-    public KeyPrefix? Root { get => _all.Root; set => _all.Root = value; }
+    /// <summary>The prefix under which the orchestrator keeps what its members share: candidates, members, schema
+    /// version.</summary>
+    /// <value>The default is null: the prefix of the first reactor, or <c>/{name}/</c> without one.</value>
+    public KeyPrefix? Root { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.Election"/>
-    public string? Election { get => _all.Election; set => _all.Election = value; }
+    /// <summary>The election: its candidates are the keys <c>{Election}/{lease}</c>.</summary>
+    /// <value>The default is null: <c>{Root}__ao__/owner</c>.</value>
+    public string? Election { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.Members"/>
-    public string? Members { get => _all.Members; set => _all.Members = value; }
+    /// <summary>The members are the keys <c>{Members}/{MemberId}</c>.</summary>
+    /// <value>The default is null: <c>{Root}__ao__/member</c>.</value>
+    public string? Members { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.ReservedPath"/>
-    public string ReservedPath { get => _all.ReservedPath; set => _all.ReservedPath = value; }
+    /// <summary>The path below each prefix that belongs to the orchestrator.</summary>
+    /// <value>The default is <c>__ao__</c>; 1 to 4 segments.</value>
+    public string ReservedPath { get; set => field = _sources.ByCode(value); } = ReservedKeys.DefaultPath;
 
-    /// <inheritdoc cref="OrchestratorOptions.BuildId"/>
-    public string? BuildId { get => _all.BuildId; set => _all.BuildId = value; }
+    /// <summary>Identifies the build of the program, such as a commit or an image tag. During a rolling deploy, jobs
+    /// prefer the processes of the new build, so that each job moves only once.</summary>
+    /// <value>The default is null: the module id of the entry assembly. Up to 128 characters.</value>
+    public string? BuildId { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.Address"/>
-    public string Address { get => _all.Address; set => _all.Address = value; }
+    /// <summary>
+    /// The address at which others reach this process; visible to members and to observers of the election.
+    /// </summary>
+    /// <value>The default is empty.</value>
+    public string Address { get; set => field = _sources.ByCode(value); } = "";
 
-    /// <inheritdoc cref="OrchestratorOptions.MemberCodec"/>
-    public ICodec<MemberInfo> MemberCodec { get => _all.MemberCodec; set => _all.MemberCodec = value; }
+    /// <summary>Reads and writes the information that members publish.</summary>
+    /// <value>The default is JSON.</value>
+    public ICodec<MemberInfo> MemberCodec { get; set; } = MemberInfoCodec.Instance;
 
-    /// <inheritdoc cref="OrchestratorOptions.LeaseMargin"/>
-    public TimeSpan? LeaseMargin { get => _all.LeaseMargin; set => _all.LeaseMargin = value; }
+    /// <summary>How long before its lease expires the member stops working.</summary>
+    /// <value>The default is null: a fifth of <see cref="OrchestratorOptions.SessionTtl"/>. 0.2 seconds to half of it.
+    /// </value>
+    [Allowed("200ms", "session-ttl / 2")]
+    public TimeSpan? LeaseMargin { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.CampaignRate"/>
-    public double CampaignRate { get => _all.CampaignRate; set => _all.CampaignRate = value; }
+    /// <summary>The maximum number of campaigns per second, whatever their cause.</summary>
+    /// <value>The default is 1; 0.05 to 10.</value>
+    [Allowed("0.05", "10")]
+    public double CampaignRate { get; set => field = _sources.ByCode(value); } = 1;
 
-    /// <inheritdoc cref="OrchestratorOptions.CampaignBurst"/>
-    public int CampaignBurst { get => _all.CampaignBurst; set => _all.CampaignBurst = value; }
+    /// <summary>How many campaigns may run back to back.</summary>
+    /// <value>The default is 2; 1 to 10.</value>
+    [Allowed("1", "10")]
+    public int CampaignBurst { get; set => field = _sources.ByCode(value); } = 2;
 
-    /// <inheritdoc cref="OrchestratorOptions.TakeoverDelay"/>
-    public TimeSpan TakeoverDelay { get => _all.TakeoverDelay; set => _all.TakeoverDelay = value; }
+    /// <summary>How long a new leader waits if the old leader's key was deleted without a resignation.</summary>
+    /// <value>The default is 0; 0 to <see cref="OrchestratorOptions.SessionTtl"/>. Failover after a crash takes that
+    /// much longer.</value>
+    [Allowed("0s", "session-ttl")]
+    public TimeSpan TakeoverDelay { get; set => field = _sources.ByCode(value); }
 
-    /// <inheritdoc cref="OrchestratorOptions.RestartInterval"/>
-    public TimeSpan RestartInterval { get => _all.RestartInterval; set => _all.RestartInterval = value; }
+    /// <summary>How long until another session is opened after two were lost.</summary>
+    /// <value>The default is 20 seconds; 1 second to 10 minutes.</value>
+    [Allowed("1s", "10m")]
+    public TimeSpan RestartInterval { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(20);
 
-    /// <inheritdoc cref="OrchestratorOptions.RestartBurst"/>
-    public int RestartBurst { get => _all.RestartBurst; set => _all.RestartBurst = value; }
+    /// <summary>How many sessions may run back to back.</summary>
+    /// <value>The default is 2; 1 to 10.</value>
+    [Allowed("1", "10")]
+    public int RestartBurst { get; set => field = _sources.ByCode(value); } = 2;
 
-    /// <inheritdoc cref="OrchestratorOptions.TotalInboxLimit"/>
-    public int TotalInboxLimit { get => _all.TotalInboxLimit; set => _all.TotalInboxLimit = value; }
+    /// <summary>How many durable commands, reminders and dead letters all jobs together may have. One above 1 KiB
+    /// counts as 4, 16 or 64. Beyond it, only jobs that keep up with their commands take more.</summary>
+    /// <value>The default is 250,000; 1 to 100,000,000.</value>
+    [Allowed("1", "100000000")]
+    public int TotalInboxLimit { get; set => field = _sources.ByCode(value); } = 250_000;
 
-    /// <inheritdoc cref="OrchestratorOptions.AssumedQuotaBytes"/>
-    public long AssumedQuotaBytes { get => _all.AssumedQuotaBytes; set => _all.AssumedQuotaBytes = value; }
+    /// <summary>The quota of an etcd that does not report it, as before 3.6. Durable commands and reminders are refused
+    /// while etcd uses four fifths of it, and an alert says so. A process that has the default uses the leader's value.
+    /// </summary>
+    /// <value>The default is 2 GiB, as in etcd; 1 MiB to 1024 GiB.</value>
+    [Allowed("1MiB", "1024GiB")]
+    public long AssumedQuotaBytes { get; set => field = _sources.ByCode(value); } = 2L << 30;
 
-    /// <inheritdoc cref="OrchestratorOptions.ResignDrain"/>
-    public TimeSpan ResignDrain { get => _all.ResignDrain; set => _all.ResignDrain = value; }
+    /// <summary>How long a leader that resigns may take to commit its last groups.</summary>
+    /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
+    [Allowed("0s", "10m")]
+    public TimeSpan ResignDrain { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <inheritdoc cref="OrchestratorOptions.FinishTimeout"/>
-    public TimeSpan FinishTimeout { get => _all.FinishTimeout; set => _all.FinishTimeout = value; }
+    /// <summary>How long a reactor that has finished may take to commit its last groups.</summary>
+    /// <value>The default is 30 seconds; 0 to 10 minutes.</value>
+    [Allowed("0s", "10m")]
+    public TimeSpan FinishTimeout { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(30);
 
-    /// <inheritdoc cref="OrchestratorOptions.DrainDelay"/>
-    public TimeSpan DrainDelay { get => _all.DrainDelay; set => _all.DrainDelay = value; }
+    /// <summary>
+    /// How long the drain waits for the services that the host stops first, such as a web server with requests under
+    /// way. It begins earlier if they have stopped.
+    /// </summary>
+    /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
+    [Allowed("0s", "10m")]
+    public TimeSpan DrainDelay { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <inheritdoc cref="OrchestratorOptions.RequestTimeout"/>
-    public TimeSpan RequestTimeout { get => _all.RequestTimeout; set => _all.RequestTimeout = value; }
+    /// <summary>How long one request to etcd may take.</summary>
+    /// <value>The default is 5 seconds; 0.1 seconds to 1 minute.</value>
+    [Allowed("100ms", "1m")]
+    public TimeSpan RequestTimeout { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <inheritdoc cref="OrchestratorOptions.TxnTimeout"/>
-    public TimeSpan TxnTimeout { get => _all.TxnTimeout; set => _all.TxnTimeout = value; }
+    /// <summary>How long one transaction may take until its answer counts as lost.</summary>
+    /// <value>The default is 10 seconds; 0.1 seconds to 1 minute.</value>
+    [Allowed("100ms", "1m")]
+    public TimeSpan TxnTimeout { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc cref="OrchestratorOptions.AskTimeout"/>
-    public TimeSpan AskTimeout { get => _all.AskTimeout; set => _all.AskTimeout = value; }
+    /// <summary>How long <see cref="IOrchestrator.AskAsync"/> waits for an answer.</summary>
+    /// <value>
+    /// The default is 10 seconds; 0.1 seconds to 10 minutes. If it is set, even to that, a follower withdraws a write
+    /// or an input after half of it. If not, these wait 10 seconds longer than the replacement of a dead leader takes.
+    /// </value>
+    [Allowed("100ms", "10m")]
+    public TimeSpan AskTimeout { get; set => field = _sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc cref="OrchestratorOptions.SchemaVersion"/>
-    public int SchemaVersion { get => _all.SchemaVersion; set => _all.SchemaVersion = value; }
+    /// <summary>The version of the stored keys that this program understands.</summary>
+    /// <remarks>While members of an older version run, this process is ready, but runs no reactor and refuses writes.
+    /// When the last of them has left, the keys are migrated; see <see cref="OrchestratorOptions.AddMigration"/>.
+    /// </remarks>
+    /// <value>The default is 1; 1 at least.</value>
+    [Allowed("1", "")]
+    public int SchemaVersion { get; set => field = _sources.ByCode(value); } = 1;
 
-    /// <inheritdoc cref="OrchestratorOptions.StopHostOnFailure"/>
-    public bool StopHostOnFailure { get => _all.StopHostOnFailure; set => _all.StopHostOnFailure = value; }
+    /// <summary>Stops the host when the orchestrator cannot continue, instead of running on as unhealthy.</summary>
+    /// <value>The default is true.</value>
+    public bool StopHostOnFailure { get; set => field = _sources.ByCode(value); } = true;
 }

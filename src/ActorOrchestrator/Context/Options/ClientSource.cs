@@ -1,6 +1,6 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Channels;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 using ActorOrchestrator.Etcd.Protocol;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -49,7 +49,7 @@ internal sealed record ClientSource(
     private static SplitTransport Split(IEtcdTransport keepAlives, EtcdClientOptions options)
     {
         EtcdClientOptionsValidator.ThrowIfWrong(options);
-        return new SplitTransport(keepAlives, new H2Transport(H2TransportOptions.From(options)));
+        return new SplitTransport(keepAlives, new NetworkTransport(options));
     }
 
     private static EtcdClientOptions Parse(string setting, string text)

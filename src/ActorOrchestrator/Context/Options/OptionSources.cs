@@ -23,10 +23,9 @@ internal sealed class OptionSources
 
 /// <summary>A place where a value was written.</summary>
 /// <param name="Name">The file or variable, or <c>code</c>.</param>
-/// <param name="Line">In the file; 0 if that is not known.</param>
-internal sealed record OptionSource(string Name, int Line = 0)
+internal sealed record OptionSource(string Name)
 {
-    public override string ToString() => Line > 0 ? $"{Name}:{Line}" : Name;
+    public override string ToString() => Name;
 }
 
 /// <summary>Something in the configuration that is not usable.</summary>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -136,10 +135,6 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    /// <summary>The older name of <see cref="AddActor"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make) => AddActor(name, make);
-
     /// <summary>Lets every member send inputs of a type to the leader's reactors. A follower forwards
     /// <see cref="OrchestratorProtocol.SendInput"/> through etcd; the input is delivered at most once.</summary>
     /// <param name="name">Identifies the type between members. Unique in the orchestrator.</param>
@@ -176,7 +171,7 @@ public sealed partial class OrchestratorOptions
     /// <summary>Adds a step that brings stored keys towards a newer version. Steps happen in the order of versions,
     /// then in the order in which they were added.</summary>
     /// <param name="to">The version that is reached when all its steps are done; up to
-    /// <see cref="SchemaVersion"/>.</param>
+    /// <see cref="AdvancedOrchestratorOptions.SchemaVersion"/>.</param>
     /// <param name="migrate">See <see cref="MigrationStep.Migrate"/>.</param>
     public OrchestratorOptions AddMigration(int to, Func<Snapshot, ImmutableArray<PatchGroup>> migrate)
     {

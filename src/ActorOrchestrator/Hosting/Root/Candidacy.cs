@@ -121,12 +121,12 @@ internal sealed class Candidacy(
 
         // The application stops seeing itself as the leader first; the gate stays open for the last groups.
         state.IsResigning = true;
-        _workUntil = setting.Now + setting.Options.ResignDrain;
-        carrier.Remind<TreesLate>(setting.Options.ResignDrain);
+        _workUntil = setting.Now + setting.Options.Advanced.ResignDrain;
+        carrier.Remind<TreesLate>(setting.Options.Advanced.ResignDrain);
         setting.Board.BeginResign();
         foreach (TreeSlot slot in OwnerTrees)
         {
-            trees.End(slot, new TreeProtocol.Finish(setting.Options.ResignDrain, TicksOn: false));
+            trees.End(slot, new TreeProtocol.Finish(setting.Options.Advanced.ResignDrain, TicksOn: false));
         }
 
         ContinueResign();

@@ -22,7 +22,7 @@ internal sealed class Forwarder(ICarrier carrier, OrchestratorSetting setting, R
     private static EtcdKey Inputs => default;
 
     // A process that stops does not wait for a dead leader to be replaced.
-    private TimeSpan Timeout => state.IsLeaving ? setting.Options.AskTimeout / 2 : setting.ForwardTimeout;
+    private TimeSpan Timeout => state.IsLeaving ? setting.Options.Advanced.AskTimeout / 2 : setting.ForwardTimeout;
 
     /// <summary>Whether an earlier write of the same key is under way.</summary>
     public bool HasEarlier(PatchGroup write, ReactorRegistration reactor) => Has(write.Steps[0].Key, reactor);

@@ -93,7 +93,7 @@ internal sealed class JobHosting(
             return state.IsLeading;
         }
 
-        _actorsStopAt ??= setting.Now + (setting.Options.ResignDrain * MaxShareOfResignDrain);
+        _actorsStopAt ??= setting.Now + (setting.Options.Advanced.ResignDrain * MaxShareOfResignDrain);
         if (setting.Now >= _actorsStopAt || !trees.Live.Any(slot => slot.Scope is ReactorScope.Owner))
         {
             return false;

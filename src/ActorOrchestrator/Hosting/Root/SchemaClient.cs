@@ -26,7 +26,8 @@ internal static class SchemaClient
         }
 
         var declaration = ByteString.CopyFromUtf8(
-            string.Create(CultureInfo.InvariantCulture, $"{setting.Options.SchemaVersion} {setting.MemberId}"));
+            string.Create(
+                CultureInfo.InvariantCulture, $"{setting.Options.Advanced.SchemaVersion} {setting.MemberId}"));
         var request = new TxnRequest();
         request.Success.AddRange(leases.Select(lease => TxnParts.Put(
             setting.Reserved.Declarations.Key(lease.ToString("x16", CultureInfo.InvariantCulture)), declaration,
@@ -52,10 +53,10 @@ internal static class SchemaClient
     private static string VersionIn(RangeResponse read) => read.Kvs is [var found] ? found.Value.ToStringUtf8() : "0";
 
     private static OlderProcesses OlderIn(RangeResponse[] found, OrchestratorSetting setting) => OlderProcesses.Of(
-        setting.Options.SchemaVersion,
+        setting.Options.Advanced.SchemaVersion,
         from member in found[1].Kvs
         where VersionIn(found[0]) is not "0"
-        select (member.Lease, OrchestratorSetting.MemberOf(member, setting.Options.MemberCodec).Id),
+        select (member.Lease, OrchestratorSetting.MemberOf(member, setting.Options.Advanced.MemberCodec).Id),
         [.. found[2].Kvs.Select(Declared)],
         found[3].Kvs.Select(candidate => candidate.Lease));
 

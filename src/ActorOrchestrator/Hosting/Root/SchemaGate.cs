@@ -30,7 +30,7 @@ internal sealed class SchemaGate(
     private long? _migratedFrom;
     private int _failures;
 
-    private int Own => setting.Options.SchemaVersion;
+    private int Own => setting.Options.Advanced.SchemaVersion;
 
     // Where no reactor ever leads, any member may do it: the progress key keeps two from doing it twice.
     private bool MayMigrate => state.Session is not null && (state.IsLeading || !trees.Owners.Any());

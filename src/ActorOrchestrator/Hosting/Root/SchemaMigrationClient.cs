@@ -27,11 +27,11 @@ internal sealed class SchemaMigrationClient(
     private readonly MigrationStep[] _steps =
     [
         .. setting.Options.Migrations
-            .Where(step => step.To > stored.Version && step.To <= setting.Options.SchemaVersion)
+            .Where(step => step.To > stored.Version && step.To <= setting.Options.Advanced.SchemaVersion)
             .OrderBy(step => step.To),
     ];
 
-    private long To => setting.Options.SchemaVersion;
+    private long To => setting.Options.Advanced.SchemaVersion;
 
     private EtcdKey VersionKey => setting.Reserved.SchemaVersion;
 
@@ -50,7 +50,7 @@ internal sealed class SchemaMigrationClient(
         await setting.LeaveLoop();
         bool hasBegun = stored.Target == To;
         Snapshot all = await Snapshot
-            .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.MemberCodec, null, stop)
+            .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.Advanced.MemberCodec, null, stop)
             .ConfigureAwait(false);
         if (StoredSchema.Parse(all.Reserved.Find(VersionKey)?.Value.ToStringUtf8() ?? "0") != stored)
         {
@@ -133,13 +133,14 @@ internal sealed class SchemaMigrationClient(
         // The progress is to a migration what the marker is to a tree.
         ReactorOptions limits = setting.Options.Reactors[0].Options;
         var form = new TxnForm(
-            fence, setting.Reserved.Migration, 0, setting.Reserved, limits.MaxOps - 1, limits.MaxRequestBytes);
+            fence, setting.Reserved.Migration, 0, setting.Reserved, limits.Advanced.MaxOps - 1,
+            limits.Advanced.MaxRequestBytes);
         var draft = new TxnDraft(
             form, new Ledger(all, setting.Reserved), SchemaPlan.Progress(stored.Version, To, next), progress);
         if (next < _steps.Length)
         {
             using Watchdog.Call call =
-                watchdog.Enter($"migration step {next + 1} to version {_steps[next].To}", limits.TickBudget);
+                watchdog.Enter($"migration step {next + 1} to version {_steps[next].To}", limits.Advanced.TickBudget);
             AddStep(draft, all, next);
         }
 

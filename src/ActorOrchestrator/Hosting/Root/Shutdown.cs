@@ -93,7 +93,7 @@ internal sealed class Shutdown(
         if (!IsDraining)
         {
             TimeSpan timeout = drain.Timeout ?? setting.Options.DrainTimeout;
-            TimeSpan resign = setting.Options.ResignDrain;
+            TimeSpan resign = setting.Options.Advanced.ResignDrain;
             Timeout = timeout;
             state.Phase = OrchestratorPhase.Draining;
             candidacy.BeginResign();

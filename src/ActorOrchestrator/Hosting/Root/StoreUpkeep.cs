@@ -37,7 +37,7 @@ internal sealed class StoreUpkeep : IDisposable
         _state = state;
         InboxKeys keys = new JobKeys(setting.Reserved.Root).Inbox;
         var store = new EtcdCommitStore(setting.Etcd);
-        _quota = new StoreQuota(store, keys.Quota, setting.Options.AssumedQuotaBytes);
+        _quota = new StoreQuota(store, keys.Quota, setting.Options.Advanced.AssumedQuotaBytes);
         _ids = new IdExpiryClient(store, keys);
         _leasedIds = new LeasedIdClient(setting.Etcd, keys);
     }

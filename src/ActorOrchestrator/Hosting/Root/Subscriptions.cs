@@ -24,7 +24,7 @@ internal sealed class Subscriptions(ICarrier carrier, Trees trees)
                 topic.Subscribers.Remove(sender);
                 carrier.Send(sender, new Unsubscribed());
                 return true;
-            case ReadyForSnapshot or Seen when TopicOf((ITreeCommand)message) is { } topic:
+            case ReadyForSnapshot when TopicOf((ITreeCommand)message) is { } topic:
                 if (topic.Subscribers.TryGetValue(sender, out Subscriber? subscriber))
                 {
                     subscriber.IsReady = true;

@@ -94,7 +94,8 @@ internal sealed class Supervisor(
         listeners.Publish(new OrchestratorEvent.TreeFinished(slot.Name, finished.Report));
         if (finished.ByReactor)
         {
-            slot.OffBecause = slot.Reactor.Options.OnFinished is OnFinished.Stop ? "the reactor has finished" : null;
+            slot.OffBecause =
+                slot.Reactor.Options.Advanced.OnFinished is OnFinished.Stop ? "the reactor has finished" : null;
             slot.NotBefore = setting.Now + Limits.RebuildFirst;
             if (slot.Scope is ReactorScope.Owner && state.Tenure is not null)
             {

@@ -146,7 +146,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
                 carrier.Send(carrier.Self, new TreeProtocol.TreeHung(reactor.Name, reason));
             }),
         };
-        var form = new SnapshotForm(keys, permit.Incarnation, options.MemberCodec, setting.MemberGrace)
+        var form = new SnapshotForm(keys, permit.Incarnation, options.Advanced.MemberCodec, setting.MemberGrace)
         {
             Views = reactor.Views,
             Schemas = reactor.Schemas,
@@ -158,16 +158,17 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             },
             new ReactorSpec(
                 tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId),
-            peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
-            (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),
-            options.FinishTimeout)
+            peer => new WatcherSpec(tree, setting.Etcd, options.Advanced.RequestTimeout, peer),
+            (peer, build) =>
+                new TxnSpec(tree, permit, setting.Etcd, options.Advanced.TxnTimeout, $"{id}.{build}", peer),
+            options.Advanced.FinishTimeout)
         {
             MemberWatcher = keys.Prefix.Contains(keys.Members) ? null : MemberWatcher,
         };
 
         WatcherSpec MemberWatcher(IPeer peer) => new(
             tree with { Keys = keys with { Prefix = keys.Members }, Telemetry = setting.Telemetry.Of(reactor.Name) },
-            setting.Etcd, options.RequestTimeout, peer);
+            setting.Etcd, options.Advanced.RequestTimeout, peer);
     }
 
     public sealed record PlanDue : IInnerMessage;

@@ -21,6 +21,6 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
     /// <summary>The names from <c>RemoveSchedule</c>; null if there are none.</summary>
     public string[]? RemovedSchedules { get; init; }
 
-    /// <summary>Whether it finds the owner of a job by <see cref="Claim.Session"/>. False before 0.5.0.</summary>
-    public bool ReadsClaimSession { get; init; }
+    /// <summary>Without it, members of release 0.5.0 keep all their claims under one lease.</summary>
+    public bool ReadsClaimSession { get; } = true;
 }

@@ -20,11 +20,8 @@ internal sealed class ClaimLeases(JobHost host)
     private SessionStarted? _session;
     private TimeSpan _mayOpenAt;
 
-    /// <summary>False beside a release that sends messages to the lease of a claim.</summary>
-    public bool MaySpread { get; set; }
-
-    private bool Spreads => MaySpread
-        && (host.Setting.Etcd is EtcdClient { HasLogin: true } || host.Setting.Options.ClaimsPerLease is not null);
+    private bool Spreads =>
+        host.Setting.Etcd is EtcdClient { HasLogin: true } || host.Setting.Options.ClaimsPerLease is not null;
 
     /// <param name="previous">What the job has got last; null if nothing.</param>
     public Lease Choose(Lease? previous)

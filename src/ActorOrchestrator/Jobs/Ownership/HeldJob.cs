@@ -92,9 +92,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     // A save must not overtake an earlier one that waits with its changes.
     private bool HasPlainSave => Saves is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
 
-    private Claim? WantedClaim => _health?.Annotate(MustMoveClaim ? _claim! with { Session = null } : _claim!);
-
-    private bool MustMoveClaim => _claim?.Session is not null && !_host.ClaimLeases.MaySpread;
+    private Claim? WantedClaim => _health?.Annotate(_claim!);
 
     private bool IsWanted =>
         _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null);
@@ -479,7 +477,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         request.Success.AddRange(_reporter.TakeHistoryWrites());
         if (WantedClaim is { } claim && claim != _claim)
         {
-            request.Success.Add(Txns.PutClaim(Address, claim, _host.Lease, keepsLease: !MustMoveClaim));
+            request.Success.Add(Txns.PutClaim(Address, claim, _host.Lease, keepsLease: true));
             _claim = claim;
         }
 

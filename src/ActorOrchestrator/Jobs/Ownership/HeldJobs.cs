@@ -36,18 +36,6 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     /// <summary>Writes the offer if it has changed.</summary>
     public void RenewOffer() => _isOfferDue = true;
 
-    public void OnOffersChanged()
-    {
-        RenewOffer();
-        bool couldSpread = host.ClaimLeases.MaySpread;
-        host.ClaimLeases.MaySpread = members.AllReadClaimSessions;
-        if (couldSpread && !host.ClaimLeases.MaySpread)
-        {
-            // An older release has joined, so the claims move to the session's own lease.
-            _jobs.Values.ToList().ForEach(Advance);
-        }
-    }
-
     /// <summary>Must precede <see cref="OnStanding"/>, which would otherwise stop all jobs.</summary>
     public void BeginDrain(TimeSpan timeout)
     {
@@ -309,8 +297,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
                     .Select(reactor => reactor.Name),
             ],
             IsCandidate = host.IsCandidate,
-            ReadsClaimSession = true,
-            Build = options.BuildId,
+            Build = options.Advanced.BuildId,
             RemovedSchedules = options.RemovedSchedules.Count > 0 ? [.. options.RemovedSchedules] : null,
         };
     }

@@ -53,7 +53,7 @@ internal sealed class LeaderJob : IActivationOwner
         if (!ReferenceEquals(tenure, _wanted))
         {
             _wanted = tenure;
-            _activation.Stop(_host.Setting.Options.ResignDrain * ShareOfResignDrain);
+            _activation.Stop(_host.Setting.Options.Advanced.ResignDrain * ShareOfResignDrain);
         }
 
         Advance();

@@ -31,8 +31,6 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
     /// <summary>For the offer of this process.</summary>
     public string[]? FailingLeaderActors => _failing.Count == 0 ? null : [.. _failing];
 
-    public bool AllReadClaimSessions => _offers.Values.All(member => member.Offer.ReadsClaimSession);
-
     private ElectionQueue Election => field ??= new ElectionQueue(host, Decide);
 
     /// <returns>Whether the report has changed.</returns>

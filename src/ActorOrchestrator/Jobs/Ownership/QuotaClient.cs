@@ -14,7 +14,8 @@ internal sealed class QuotaClient(JobHost host)
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private readonly StoreQuota _quota =
-        new(new EtcdCommitStore(host.Setting.Etcd), host.Keys.Inbox.Quota, host.Setting.Options.AssumedQuotaBytes);
+        new(new EtcdCommitStore(host.Setting.Etcd), host.Keys.Inbox.Quota,
+            host.Setting.Options.Advanced.AssumedQuotaBytes);
 
     private TimeSpan _notBefore = TimeSpan.MinValue;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 
 namespace ActorOrchestrator;
@@ -7,16 +6,13 @@ namespace ActorOrchestrator;
 public static class Patch
 {
     /// <summary>Deletes the key. Deleting an absent key has no effect.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static PatchEnd Delete { get; } = new(PatchKind.Delete, "", "");
+    public static PatchResult Delete { get; } = new(PatchKind.Delete, "", "");
 
     /// <summary>Leaves the key as it is. It counts as read.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static PatchEnd Unchanged { get; } = new(PatchKind.Unchanged, "", "");
+    public static PatchResult Unchanged { get; } = new(PatchKind.Unchanged, "", "");
 
     /// <summary>Leaves this patch out, as if the group did not have it.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static PatchEnd Ignore { get; } = new(PatchKind.Ignore, "", "");
+    public static PatchResult Ignore { get; } = new(PatchKind.Ignore, "", "");
 
     /// <summary>Writes a value.</summary>
     /// <param name="value">The value.</param>
@@ -27,25 +23,22 @@ public static class Patch
     /// <summary>The group cannot be committed yet: it is tried again when something has changed, for 10
     /// seconds.</summary>
     /// <param name="reason">A human-readable reason for waiting.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static PatchEnd RetryLater(string reason) => new(PatchKind.RetryLater, "", reason);
+    public static PatchResult RetryLater(string reason) => new(PatchKind.RetryLater, "", reason);
 
     /// <summary>Aborts the whole group.</summary>
     /// <param name="code">An error code defined by the application.</param>
     /// <param name="reason">A human-readable explanation.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static PatchEnd Abort(string code, string reason) => new(PatchKind.Abort, code, reason);
+    public static PatchResult Abort(string code, string reason) => new(PatchKind.Abort, code, reason);
 }
 
 /// <summary>A patch's result that has no value, and so fits every type.</summary>
+/// <example><code>static PatchResult Sold() => Patch.Abort("SOLD", "It is sold out.");</code></example>
 /// <param name="Kind">The kind of result.</param>
 /// <param name="Code">For an abort.</param>
 /// <param name="Reason">For an abort or a retry.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PatchEnd(PatchKind Kind, string Code, string Reason);
+public sealed record PatchResult(PatchKind Kind, string Code, string Reason);
 
 /// <summary>Results of a patch that have no value.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PatchKind
 {
     /// <summary>The key stays.</summary>
@@ -73,19 +66,9 @@ public abstract record PatchResult<T>
     }
 
     /// <summary>Converts a result without a value to this type.</summary>
-    public static implicit operator PatchResult<T>(PatchEnd end) => FromPatchEnd(end);
-
-    /// <inheritdoc cref="FromPatchEnd"/>
-    [SuppressMessage("Usage", "CA2225", Justification = "FromPatchEnd accepts it, too.")]
-    public static implicit operator PatchResult<T>(PatchResult result) => FromPatchEnd(result);
-
-    /// <summary>Converts a result without a value to this type.</summary>
-    [SuppressMessage("Design", "CA1000", Justification = "It is the name of the operator above.")]
-    public static PatchResult<T> FromPatchEnd(PatchEnd end)
-    {
-        ArgumentNullException.ThrowIfNull(end);
-        return new Other(end);
-    }
+    [SuppressMessage("Usage", "CA2225", Justification = "The constructor of Other is the alternative.")]
+    public static implicit operator PatchResult<T>(PatchResult result) =>
+        new Other(result ?? throw new ArgumentNullException(nameof(result)));
 
     /// <summary>Writes a value.</summary>
     /// <param name="Value">The value.</param>
@@ -94,7 +77,7 @@ public abstract record PatchResult<T>
 
     /// <summary>Writes nothing.</summary>
     /// <param name="End">What happens instead.</param>
-    public sealed record Other(PatchEnd End) : PatchResult<T>;
+    public sealed record Other(PatchResult End) : PatchResult<T>;
 }
 
 /// <summary>Which lease a written key is attached to.</summary>

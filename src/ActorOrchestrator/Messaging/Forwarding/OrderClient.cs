@@ -29,7 +29,7 @@ internal sealed class OrderClient : IDisposable
         Outbox = new Outbox(reactor.Options);
         _mailbox = new MailboxClient(setting.Etcd, Folder.Text, setting.Time, staysOpen);
         _isOwnVersion = Guard.Value(KeyRange.Single(setting.Reserved.SchemaVersion.Bytes))
-            .EqualTo(setting.Options.SchemaVersion.ToString(CultureInfo.InvariantCulture));
+            .EqualTo(setting.Options.Advanced.SchemaVersion.ToString(CultureInfo.InvariantCulture));
     }
 
     /// <summary>Where the leader looks for orders.</summary>
@@ -122,7 +122,7 @@ internal sealed class OrderClient : IDisposable
             return;
         }
 
-        Outbox.OnAnswered(letter, answer, answered.Revision, _setting.Now);
+        Outbox.OnAnswered(letter, answer, answered.Revision);
     }
 
     private void OnFailed(Letter letter, StoreFailure failure, bool mayBeDone)

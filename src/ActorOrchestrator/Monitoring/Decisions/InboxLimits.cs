@@ -3,7 +3,7 @@ using static System.FormattableString;
 namespace ActorOrchestrator.Monitoring;
 
 /// <summary>The limits at which inboxes refuse messages, and the alerts at four fifths of them. Pure.</summary>
-/// <param name="Total">See <see cref="OrchestratorOptions.TotalInboxLimit"/>.</param>
+/// <param name="Total">See <see cref="AdvancedOrchestratorOptions.TotalInboxLimit"/>.</param>
 /// <param name="Kinds">The <see cref="JobOptions.InboxLimit"/> of each kind that does not have the default.</param>
 internal sealed record InboxLimits(int Total, IReadOnlyDictionary<string, int> Kinds)
 {
@@ -15,7 +15,7 @@ internal sealed record InboxLimits(int Total, IReadOnlyDictionary<string, int> K
     public static InboxLimits Default { get; } = Of(new OrchestratorOptions());
 
     public static InboxLimits Of(OrchestratorOptions options) => new(
-        options.TotalInboxLimit,
+        options.Advanced.TotalInboxLimit,
         options.Jobs
             .Where(kind => kind.Options.InboxLimit != (kind.Entities is null ? DefaultOfKind : Limits.EntityBacklog))
             .ToImmutableSortedDictionary(kind => kind.Name, kind => kind.Options.InboxLimit, StringComparer.Ordinal));

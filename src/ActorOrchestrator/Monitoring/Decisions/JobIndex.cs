@@ -14,7 +14,8 @@ internal sealed class JobIndex(JobKeys keys)
     private readonly SortedDictionary<(string Kind, string Id), IndexedJob> _jobs =
         new(Comparer<(string Kind, string Id)>.Create(CompareNames));
 
-    /// <summary>The weight of all entries, as <see cref="OrchestratorOptions.TotalInboxLimit"/> counts it.</summary>
+    /// <summary>The weight of all entries, as <see cref="AdvancedOrchestratorOptions.TotalInboxLimit"/> counts it.
+    /// </summary>
     public long InboxWeight { get; private set; }
 
     /// <summary>Whether etcd refuses writes, which no key can say.</summary>

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using ActorOrchestrator.Commits;
-using ActorOrchestrator.Etcd.Channels.H2;
+using ActorOrchestrator.Etcd.Channels.Network;
 
 namespace ActorOrchestrator.Monitoring;
 

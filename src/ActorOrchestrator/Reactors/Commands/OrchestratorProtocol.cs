@@ -103,9 +103,6 @@ public static class OrchestratorProtocol
     /// <summary>The subscriber is ready for the next snapshot.</summary>
     public sealed record ReadyForSnapshot(string? Reactor = null) : ITreeCommand;
 
-    /// <summary>The older name of <see cref="ReadyForSnapshot"/>.</summary>
-    public sealed record Seen(string? Reactor = null) : ITreeCommand;
-
     /// <summary>The current leader according to etcd.</summary>
     public sealed record LeaderIs(LeaderInfo Leader) : ILeaderReply;
 

@@ -12,8 +12,8 @@ namespace ActorOrchestrator;
 /// Can be called on any member. The leader commits the write on behalf of the reactor whose prefix contains the key
 /// (the longest prefix, if there are several), so it is fenced like the reactor's own writes. Any other member forwards
 /// the write to the leader through etcd, and withdraws it if no leader takes it in time; see
-/// <see cref="OrchestratorOptions.AskTimeout"/>. Writes of one key through one member are carried out in the order of
-/// the calls. A reactor itself returns its writes from <see cref="IReactor.Tick"/> instead.
+/// <see cref="AdvancedOrchestratorOptions.AskTimeout"/>. Writes of one key through one member are carried out in the
+/// order of the calls. A reactor itself returns its writes from <see cref="IReactor.Tick"/> instead.
 /// </remarks>
 /// <example>
 /// <code>

@@ -81,7 +81,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
         };
         IPeer watcher = carrier.Start(
             $"watcher-{++_watchers}",
-            new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self)
+            new WatcherSpec(tree, setting.Etcd, setting.Options.Advanced.RequestTimeout, carrier.Self)
             {
                 AuditsAfterInterruption = true,
                 ShowsOnlyChanges = spec.ShowsOnlyChanges,

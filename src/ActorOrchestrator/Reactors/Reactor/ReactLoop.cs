@@ -77,8 +77,8 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private void Begin(Tick tick, IPeer state)
     {
         var open = new OpenTick(
-            tick, state, _tree.Now, _tree.Watchdog.Enter("a tick", _tree.Options.TickBudget),
-            new CancellationTokenSource(_tree.Options.TickBudget, _tree.Time));
+            tick, state, _tree.Now, _tree.Watchdog.Enter("a tick", _tree.Options.Advanced.TickBudget),
+            new CancellationTokenSource(_tree.Options.Advanced.TickBudget, _tree.Time));
         if ((spec.Gate.IsOpen ? Run(open) : open.Nothing) is { } answer)
         {
             Finish(open, answer);
@@ -171,7 +171,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         _current = null;
         ending.OnClosed.Unregister();
         ending.Lost.Fire(isUrgent: true);
-        Watchdog.Call call = _tree.Watchdog.Enter("the reactor's disposal", _tree.Options.TickBudget);
+        Watchdog.Call call = _tree.Watchdog.Enter("the reactor's disposal", _tree.Options.Advanced.TickBudget);
         if (ending.Actor is { } actor)
         {
             // It may use its services until it has ended.
@@ -236,7 +236,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private Ticked Answer(OpenTick open, TickResult? returned)
     {
         (TickResult result, TickContext context, TimeSpan now) = (Whole(returned), open.Tick.Context, _tree.Now);
-        if (_tree.Options is { IdleTickInterval: null, IdleDefault.Ticks: 0 }
+        if (_tree.Options is { Advanced.IdleTickInterval: null, IdleDefault.Ticks: 0 }
             && _idle.Add(context.Reasons, result, now - open.Since, now))
         {
             _tree.Telemetry.IdleTicks(_idle.TicksPerSecond, _idle.PercentOfCore);

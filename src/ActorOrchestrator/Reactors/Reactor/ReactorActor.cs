@@ -12,9 +12,9 @@ namespace ActorOrchestrator.Reactors.Reactor;
 /// <para><b>Sends.</b> One reply to each tick: <c>Ticked</c> with the reactor's result, or <c>TickFaulted</c>.</para>
 /// <para><b>Failure.</b> An exception from the reactor does not stop the actor: it disposes of that instance, replies
 /// <c>TickFaulted</c>, and creates a new instance for the next tick. The StateActor backs off, and applies
-/// <see cref="ReactorOptions.ReactorFault"/> after too many faults in a row. If the actor itself throws, the TreeActor
-/// stops all four actors and starts new ones after a backoff. If the reactor hangs, the tree's watchdog closes the
-/// gate and tells the OrchestratorActor.</para>
+/// <see cref="AdvancedReactorOptions.ReactorFault"/> after too many faults in a row. If the actor itself throws, the
+/// TreeActor stops all four actors and starts new ones after a backoff. If the reactor hangs, the tree's watchdog
+/// closes the gate and tells the OrchestratorActor.</para>
 /// </remarks>
 internal sealed class ReactorActor(ReactorSpec spec) : LoopActor(spec)
 {

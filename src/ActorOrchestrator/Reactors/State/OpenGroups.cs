@@ -142,7 +142,8 @@ internal sealed class OpenGroups(
 
             try
             {
-                using Watchdog.Call call = spec.Tree.Watchdog.Enter("a Then or effect", spec.Tree.Options.TickBudget);
+                using Watchdog.Call call =
+                    spec.Tree.Watchdog.Enter("a Then or effect", spec.Tree.Options.Advanced.TickBudget);
                 effect();
             }
             catch (Exception fault)

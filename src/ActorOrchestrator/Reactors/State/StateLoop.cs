@@ -37,7 +37,7 @@ internal sealed class StateLoop : Loop
     public StateLoop(ICarrier carrier, StateSpec spec)
     {
         (_carrier, _tree) = (carrier, spec.Tree);
-        _budget = _tree.Options.TickBudget > MinBudget ? _tree.Options.TickBudget : MinBudget;
+        _budget = _tree.Options.Advanced.TickBudget > MinBudget ? _tree.Options.Advanced.TickBudget : MinBudget;
         _reporter = new TreeReporter(carrier, _tree, spec.Root, spec.HasListeners);
         _feed = new Feed(carrier, _tree, new EtcdState(spec.Form, _tree.Time), _reporter);
         _txn = new TxnLink(carrier, _tree, _feed, _reporter.Troubles);

@@ -85,8 +85,8 @@ internal sealed class Ticker(
             troubles.Set(TroubleSource.Tick, Schedule.FaultsSince, code, reason);
         }
 
-        ReactorFault reaction = _tree.Options.ReactorFault;
-        if (Schedule.Faults == _tree.Options.ReactorFaultsMax
+        ReactorFault reaction = _tree.Options.Advanced.ReactorFault;
+        if (Schedule.Faults == _tree.Options.Advanced.ReactorFaultsMax
             && (reaction, _tree.Scope) is (ReactorFault.StopTree, _) or (ReactorFault.Resign, ReactorScope.Owner))
         {
             carrier.TellParent(new StateProtocol.ReactorGivenUp(reaction, code, reason));

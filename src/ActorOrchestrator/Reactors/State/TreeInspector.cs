@@ -7,7 +7,7 @@ internal sealed class TreeInspector(StateSpec spec, Feed feed, OpenGroups groups
 {
     private readonly TreeContext _tree = spec.Tree;
     private readonly TreeNumbers _numbers = spec.Tree.Telemetry.Show(spec.StoreRevision);
-    private readonly LagWatch _lag = new(spec.Tree.Options.LagLimit);
+    private readonly LagWatch _lag = new(spec.Tree.Options.Advanced.LagLimit);
 
     /// <summary>Why no tick starts, in words.</summary>
     public string WaitsFor => ticker.Decision.Reason is WaitReason.PendingGroups

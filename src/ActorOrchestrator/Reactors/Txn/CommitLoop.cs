@@ -77,7 +77,8 @@ internal sealed class CommitLoop : Loop
     {
         foreach (PatchGroup group in commit.Groups)
         {
-            var guarding = Guarding.Of(group, _tree.Options.Isolation, _tree.Options.AbsenceGuard, _tree.Keys.Prefix);
+            var guarding =
+                Guarding.Of(group, _tree.Options.Isolation, _tree.Options.Advanced.AbsenceGuard, _tree.Keys.Prefix);
             _pending.Add(new PendingGroup(commit.Origin, group, guarding) { Trace = commit.Trace });
         }
 
@@ -130,7 +131,7 @@ internal sealed class CommitLoop : Loop
     {
         _carrier.Forget<StateLink.RetryDue>();
         _writer.BeginAttempt();
-        using (_tree.Watchdog.Enter("a patch or codec", _tree.Options.TickBudget))
+        using (_tree.Watchdog.Enter("a patch or codec", _tree.Options.Advanced.TickBudget))
         {
             _packer.Begin(_pending.Evaluate(at, _tree.Now));
         }

@@ -17,7 +17,7 @@ internal sealed partial class WatchLoop
         _phase = Phase.Watching;
         _heardAt = _tree.Now;
         _client.Open(_cursor.Watermark + 1);
-        _carrier.Remind(nameof(Silence), _tree.Options.WatchIdle, new Silence());
+        _carrier.Remind(nameof(Silence), _tree.Options.Advanced.WatchIdle, new Silence());
         _isAsking = _isProbed = false;
         _number++;
         Ask();
@@ -121,22 +121,22 @@ internal sealed partial class WatchLoop
         CheckStoreOfClient();
         TimeSpan silent = _tree.Now - _heardAt;
         // Silence counts only after a progress request. A timer that fires a moment early has not sent one yet.
-        if (silent >= _tree.Options.WatchSilent && _isAsking && _isProbed)
+        if (silent >= _tree.Options.Advanced.WatchSilent && _isAsking && _isProbed)
         {
             _tree.Telemetry.WatchReplaced("AO-WAT-2007", "nothing came, not even the progress that was asked for");
             Watch();
             return;
         }
 
-        if (silent >= _tree.Options.WatchIdle)
+        if (silent >= _tree.Options.Advanced.WatchIdle)
         {
             _isProbed = true;
             _client.AskForProgress();
         }
 
-        TimeSpan next = silent < _tree.Options.WatchIdle ? _tree.Options.WatchIdle
-            : silent < _tree.Options.WatchSilent ? _tree.Options.WatchSilent
-            : silent + _tree.Options.WatchIdle;
+        TimeSpan next = silent < _tree.Options.Advanced.WatchIdle ? _tree.Options.Advanced.WatchIdle
+            : silent < _tree.Options.Advanced.WatchSilent ? _tree.Options.Advanced.WatchSilent
+            : silent + _tree.Options.Advanced.WatchIdle;
         _carrier.Remind(nameof(Silence), next - silent, new Silence());
     }
 

@@ -55,7 +55,8 @@ internal sealed partial class WatchLoop : Loop
         // No key begins with a percent sign that escapes nothing.
         KeyRange listed =
             spec.ShowsOnlyChanges ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
-        _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes)
+        _pages = new PagePlan(
+            listed, tree.Options.Advanced.PageKeys, tree.Options.Advanced.PageKeysMax, tree.Options.Advanced.PageBytes)
         {
             Skipped = JobKeysBelow(tree.Keys),
         };
@@ -114,7 +115,7 @@ internal sealed partial class WatchLoop : Loop
     private void OnStart()
     {
         List(null);
-        if (_tree.Options.AuditInterval is { } interval)
+        if (_tree.Options.Advanced.AuditInterval is { } interval)
         {
             _carrier.Remind(nameof(ResyncReason.Audit), interval, new Resync(ResyncReason.Audit));
         }
@@ -210,7 +211,7 @@ internal sealed partial class WatchLoop : Loop
 
     private void OnResync(ResyncReason reason)
     {
-        if (reason is ResyncReason.Audit && _tree.Options.AuditInterval is { } interval)
+        if (reason is ResyncReason.Audit && _tree.Options.Advanced.AuditInterval is { } interval)
         {
             _carrier.Remind(nameof(ResyncReason.Audit), interval, new Resync(ResyncReason.Audit));
         }

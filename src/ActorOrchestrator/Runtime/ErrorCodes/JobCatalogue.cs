@@ -141,7 +141,7 @@ internal static class JobCatalogue
             "AO-JOB-0333",
             "A durable command has waited, or a reminder has been due, for over five minutes.",
             "Its job does not run or is too slow, or a handler hangs. Or the job never receives: it is a "
-                + "method that does not call ReceiveAsync, or its process runs release 0.3.0.",
+                + "method that does not call ReceiveAsync.",
             "Look for a running delivery with ao inbox show, and for the job's state and process with ao job show."),
         new(
             "AO-JOB-0334",

@@ -69,7 +69,7 @@ public sealed class ConfigFilesTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_is_no_text_is_refused_with_its_line()
+    public void A_file_that_is_no_text_is_refused()
     {
         File.WriteAllBytes(
             Path.Combine(_folder.FullName, "zoe.yaml"),
@@ -77,7 +77,7 @@ public sealed class ConfigFilesTests : IDisposable
 
         AoOnModel.Result result = _ao.Run("source", "add", "zoe.yaml");
 
-        Assert.Contains("(zoe.yaml:2) has the byte 0xEB", result.Error, StringComparison.Ordinal);
+        Assert.Contains("is not UTF-8, and has no byte order mark", result.Error, StringComparison.Ordinal);
         Assert.Empty(_asked);
     }
 

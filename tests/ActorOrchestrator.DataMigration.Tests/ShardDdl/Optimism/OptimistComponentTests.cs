@@ -205,7 +205,7 @@ public sealed class OptimistComponentTests
     }
 
     [Fact]
-    public void A40_Each_target_has_its_own_lock_and_older_infos_are_read()
+    public void A40_Each_target_has_its_own_lock()
     {
         var world = new OptimistWorld(2);
         world.Settle();
@@ -216,7 +216,7 @@ public sealed class OptimistComponentTests
         world.Tester.Put(OptimistWorld.Keys.OptimistInfos.At(id).Key, Google.Protobuf.ByteString.CopyFromUtf8(
             """
             {"target":"`db`.`other`","position":"1","before":"CREATE TABLE x (id INT PRIMARY KEY)","ddls":["ADD a INT"],
-             "after":"CREATE TABLE x (id INT PRIMARY KEY, a INT)"}
+             "after":["CREATE TABLE x (id INT PRIMARY KEY, a INT)"]}
             """));
         world.Alter("t1", "ADD b INT");
         world.Work("s2", 2);

@@ -25,7 +25,7 @@ internal sealed class OptimistWorld : IReactor
     /// <param name="columns">Beside <c>id INT PRIMARY KEY</c>, such as <c>a INT, b INT</c>.</param>
     public OptimistWorld(int tables, string columns = "")
     {
-        Tester = new ReactorTester(this, Keys.Root, options => options.WriteIdentical = true);
+        Tester = new ReactorTester(this, Keys.Root, options => options.Advanced.WriteIdentical = true);
         Downstream = Schema(columns);
         string[] sources = [.. Enumerable.Range(1, tables).Select(number => $"s{number}")];
         SetSources(sources);

@@ -26,7 +26,7 @@ internal sealed class PessimistWorld : IReactor
 
     public PessimistWorld(params string[] sources)
     {
-        _tester = new ReactorTester(this, Keys.Root, options => options.WriteIdentical = true);
+        _tester = new ReactorTester(this, Keys.Root, options => options.Advanced.WriteIdentical = true);
         _watch = new MasterWatch(Keys, _options, Clock, NullLogger.Instance);
         _master = NewLeader();
         SetSources(sources);

@@ -25,7 +25,7 @@ public sealed class RelayKeepingTests : IWorkerDesk
     {
         _worker = new ReactorTester(
             new WorkerReactor(Keys, new WorkerSetting("w1", "here"), this), Keys.Work,
-            options => options.WriteIdentical = true);
+            options => options.Advanced.WriteIdentical = true);
         _worker.Put(Keys.Workers, "w1", new WorkerRecord("w1", "here"));
         _worker.Put(Keys.Sources, "s1", new SourceConfig("s1"));
         _worker.Put(Keys.RelayStages, "s1", new StageRecord(Stage.Running));

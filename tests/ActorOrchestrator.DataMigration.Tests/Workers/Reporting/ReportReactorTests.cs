@@ -16,7 +16,7 @@ public sealed class ReportReactorTests
     private static readonly SubtaskId Subtask = new("s1", "t1");
 
     private readonly ReactorTester _reporter = new(
-        new ReportReactor(Keys, "w/1"), Keys.ReportsOf("w/1"), options => options.WriteIdentical = true);
+        new ReportReactor(Keys, "w/1"), Keys.ReportsOf("w/1"), options => options.Advanced.WriteIdentical = true);
 
     [Fact]
     public void How_far_a_subtask_is_is_told_once_a_second_and_its_stage_at_once()

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Tests.Context.Telemetry;
 internal sealed class SimulatedBank
 {
     private static readonly KeySchema Schema = KeySchema.Under(KeyPrefix.Of("/bank/"));
-    private static readonly KeyFamily<string, string> Notes = Schema.Family<string, string>("note/{id}", Codec.Utf8);
+    private static readonly KeyFamily<string, string> Notes = Schema.Table<string, string>("note/{id}", Codec.Utf8);
     private SimulatedProcess _process = null!;
 
     /// <param name="name">Of process and reactor: listeners hear every test, and know theirs by it.</param>

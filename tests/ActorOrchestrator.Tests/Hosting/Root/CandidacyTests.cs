@@ -47,7 +47,7 @@ public sealed class CandidacyTests
         root.FinishTree();
         root.Campaign.ExpectNothing();
 
-        root.Wait(root.Setting.Options.ResignDrain);
+        root.Wait(root.Setting.Options.Advanced.ResignDrain);
 
         root.Campaign.Expect<GiveBack>();
     }

@@ -269,7 +269,7 @@ public sealed class RolloutTests
 
     private Action<OrchestratorOptions> Program(int version) => options =>
     {
-        options.SchemaVersion = version;
+        options.Advanced.SchemaVersion = version;
         options.AddReactor("writer", App.Prefix, () => new Writer(version, _wrong), _scope);
         if (_hasOwner)
         {

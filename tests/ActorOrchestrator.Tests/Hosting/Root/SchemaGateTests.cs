@@ -13,7 +13,7 @@ public sealed class SchemaGateTests
     public void A_follower_waits_for_the_migration()
     {
         var root = new RootStand(ReactorScope.Owner, ReactorScope.Member);
-        root.Setting.Options.SchemaVersion = 1;
+        root.Setting.Options.Advanced.SchemaVersion = 1;
 
         root.Register();
 
@@ -25,7 +25,7 @@ public sealed class SchemaGateTests
     public void The_leader_migrates_and_then_starts_its_tree()
     {
         var root = new RootStand(ReactorScope.Owner);
-        root.Setting.Options.SchemaVersion = 1;
+        root.Setting.Options.Advanced.SchemaVersion = 1;
 
         root.Lead();
         root.Wait(TimeSpan.FromSeconds(0.5));
@@ -38,7 +38,7 @@ public sealed class SchemaGateTests
     public void Without_an_owner_reactor_a_member_migrates()
     {
         var root = new RootStand(ReactorScope.Member);
-        root.Setting.Options.SchemaVersion = 1;
+        root.Setting.Options.Advanced.SchemaVersion = 1;
 
         root.Register();
         root.Wait(TimeSpan.FromSeconds(0.5));
@@ -50,7 +50,7 @@ public sealed class SchemaGateTests
     public void Keys_of_a_newer_version_stop_the_process()
     {
         var root = new RootStand(ReactorScope.Owner);
-        root.Setting.Options.SchemaVersion = 1;
+        root.Setting.Options.Advanced.SchemaVersion = 1;
         root.Register();
 
         root.StoreVersion("2");

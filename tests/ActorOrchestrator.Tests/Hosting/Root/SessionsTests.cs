@@ -29,7 +29,7 @@ public sealed class SessionsTests
         root.LoseSession();
         Assert.Equal(2, root.Started("session").Length);
 
-        root.Wait(root.Setting.Options.RestartInterval);
+        root.Wait(root.Setting.Options.Advanced.RestartInterval);
 
         Assert.Equal(3, root.Started("session").Length);
     }

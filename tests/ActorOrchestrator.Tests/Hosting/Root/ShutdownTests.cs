@@ -86,7 +86,7 @@ public sealed class ShutdownTests
     public void A_leader_gets_its_resign_drain_also_above_the_drain_timeout()
     {
         var root = new RootStand(ReactorScope.Owner);
-        root.Setting.Options.ResignDrain = TimeSpan.FromMinutes(2);
+        root.Setting.Options.Advanced.ResignDrain = TimeSpan.FromMinutes(2);
         root.Lead();
         root.Tell(new Drain());
 

@@ -49,7 +49,7 @@ public sealed class SubscriptionsTests
     {
         Deliver(10);
         _stand.User.Expect<SnapshotIs>();
-        _stand.Tell(new Seen());
+        _stand.Tell(new ReadyForSnapshot());
         Assert.Equal(10, _stand.Tree().TakeAll<StateProtocol.WantSnapshot>()[^1].Revision);
 
         _stand.Tell(new TreeProtocol.Happened([new OrchestratorEvent.TreeRestarted("a", "", "")]), _stand.Tree());

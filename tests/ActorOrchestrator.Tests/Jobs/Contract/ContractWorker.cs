@@ -50,7 +50,7 @@ internal sealed class ContractWorker : ReceiveActor, IWithUnboundedStash
         services.AddActorOrchestrator("app", o =>
         {
             o.UseEtcd(etcd).AddMessage<Work>().AddMessage<string>();
-            (o.MemberId, o.AskTimeout) = (member, RealTime.Patience);
+            (o.MemberId, o.Advanced.AskTimeout) = (member, RealTime.Patience);
             _ = isClient ? o.AddJobClient<string>(Kind) : o.AddJobs<ContractWorker, string>(Kind, Configure);
         });
 

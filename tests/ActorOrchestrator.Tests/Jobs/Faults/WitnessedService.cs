@@ -39,8 +39,9 @@ internal sealed class WitnessedService(
         {
             o.UseEtcd(etcd).AddJobs<WitnessedJob, string, long>("steps").AddLeaderActor<WitnessedActor>(Leader)
                 .AddMessage<Numbered>();
-            (o.MemberId, o.SessionTtl, o.LeaseMargin, o.AskTimeout) = (member, Ttl, Ttl / 3, AskTimeout);
-            o.RestartInterval = TimeSpan.FromSeconds(1);
+            (o.MemberId, o.SessionTtl, o.Advanced.LeaseMargin, o.Advanced.AskTimeout) =
+                (member, Ttl, Ttl / 3, AskTimeout);
+            o.Advanced.RestartInterval = TimeSpan.FromSeconds(1);
             addJobs?.Invoke(o);
         });
         await builder.Build().RunAsync();

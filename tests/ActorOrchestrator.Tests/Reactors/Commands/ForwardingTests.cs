@@ -64,7 +64,8 @@ public sealed class ForwardingTests
     [InlineData(128, 4096)]
     public async Task Writes_of_a_key_and_inputs_keep_their_order_whatever_the_leaders_limits_are(int ops, int bytes)
     {
-        await using Shop shop = await Shop.StartAsync(leader: r => (r.MaxOps, r.MaxRequestBytes) = (ops, bytes));
+        await using Shop shop =
+            await Shop.StartAsync(leader: r => (r.Advanced.MaxOps, r.Advanced.MaxRequestBytes) = (ops, bytes));
         List<Task<WriteResult>> writes = [];
         List<Task<IInputReply>> inputs = [];
         foreach (int item in Enumerable.Range(0, 30))
@@ -92,7 +93,7 @@ public sealed class ForwardingTests
     [InlineData("text/huge", 2_000_000, "AO-ETC-0")]
     public async Task A_write_that_is_refused_shares_no_fate_with_its_neighbours(string key, int bytes, string code)
     {
-        await using Shop shop = await Shop.StartAsync(leader: r => r.MaxRequestBytes = 8_000);
+        await using Shop shop = await Shop.StartAsync(leader: r => r.Advanced.MaxRequestBytes = 8_000);
         SingleKey<string> bad = KeySchema.Under(Shop.Prefix).Single(key, Codec.Utf8);
 
         WriteResult[] results = await shop.AllAsync(
@@ -136,7 +137,7 @@ public sealed class ForwardingTests
     [Fact]
     public async Task An_update_that_is_too_large_fails_no_other_update_of_its_key()
     {
-        await using Shop shop = await Shop.StartAsync(leader: r => r.MaxRequestBytes = 8_000);
+        await using Shop shop = await Shop.StartAsync(leader: r => r.Advanced.MaxRequestBytes = 8_000);
 
         WriteResult[] results = await shop.AllAsync(Append("a"), Append(new string('!', 8_000)), Append("b"));
 
@@ -165,7 +166,7 @@ public sealed class ForwardingTests
     public async Task A_timeout_that_was_set_is_kept_for_each_write_by_itself()
     {
         await using Shop shop = await Shop.StartAsync(o =>
-            (o.SessionTtl, o.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(10)));
+            (o.SessionTtl, o.Advanced.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(10)));
         await shop.Cluster.PauseAsync(shop.Leader);
         Task<WriteResult>[] early = [.. Enumerable.Range(0, 600).Select(item => shop.Put(item, 1))];
         await shop.WaitAsync(3);

@@ -88,8 +88,9 @@ public sealed class InputTests
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>
         {
-            (o.SessionTtl, o.AskTimeout) = (Minute, TimeSpan.FromSeconds(10));
-            o.AddReactor("r", App.Prefix, () => new Listener(_heard), configure: r => r.IdleTickInterval = Minute)
+            (o.SessionTtl, o.Advanced.AskTimeout) = (Minute, TimeSpan.FromSeconds(10));
+            o.AddReactor(
+                "r", App.Prefix, () => new Listener(_heard), configure: r => r.Advanced.IdleTickInterval = Minute)
                 .AddInput("text", Codec.Utf8).AddInput("number", Codec.Int64);
         });
         TestMember leader = await cluster.LeaderAsync();

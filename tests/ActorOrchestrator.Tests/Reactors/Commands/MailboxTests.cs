@@ -131,7 +131,7 @@ public sealed class MailboxTests
     public async Task A_put_that_arrives_after_its_sender_has_the_outcome_does_nothing(bool isWithdrawn)
     {
         await using Shop shop = await Shop.StartAsync(o =>
-            (o.SessionTtl, o.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(14)),
+            (o.SessionTtl, o.Advanced.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(14)),
             faults: FaultPlan.None.With(new FaultTrigger.Call(1), new Fault.DropResponse(), Puts));
         if (isWithdrawn)
         {

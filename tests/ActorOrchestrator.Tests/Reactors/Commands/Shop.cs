@@ -12,8 +12,8 @@ internal sealed class Shop(TestCluster cluster) : IAsyncDisposable
 
     public static readonly KeyPrefix Prefix = KeyPrefix.Of("/shop/");
     public static readonly KeySchema Schema = KeySchema.Under(Prefix);
-    public static readonly KeyFamily<int, long> Stock = Schema.Family<int, long>("stock/{item}", Codec.Int64);
-    public static readonly KeyFamily<string, string> Texts = Schema.Family<string, string>("text/{id}", Codec.Utf8);
+    public static readonly KeyFamily<int, long> Stock = Schema.Table<int, long>("stock/{item}", Codec.Int64);
+    public static readonly KeyFamily<string, string> Texts = Schema.Table<string, string>("text/{id}", Codec.Utf8);
 
     public TestCluster Cluster => cluster;
 

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Reactors.Commands;
 public sealed class WriteTests
 {
     private static readonly KeySchema Schema = KeySchema.Under(KeyPrefix.Of("/shop/"));
-    private static readonly KeyFamily<string, long> Stock = Schema.Family<string, long>("stock/{item}", Codec.Int64);
+    private static readonly KeyFamily<string, long> Stock = Schema.Table<string, long>("stock/{item}", Codec.Int64);
     private static readonly SingleKey<string> Motto = Schema.Single("motto", Codec.Utf8);
     private static readonly SingleKey<string> Elsewhere =
         KeySchema.Under(KeyPrefix.Of("/other/")).Single("key", Codec.Utf8);
@@ -84,7 +84,7 @@ public sealed class WriteTests
     public async Task A_stream_of_writes_on_the_leader_neither_waits_for_ticks_nor_starves_them()
     {
         await using Shop shop = await Shop.StartAsync(leader: reactor =>
-            (reactor.TickInterval, reactor.TickBurst) = (TimeSpan.FromMilliseconds(300), 1));
+            (reactor.TickInterval, reactor.Advanced.TickBurst) = (TimeSpan.FromMilliseconds(300), 1));
         Task[] callers = [.. Enumerable.Range(0, 4).Select(CallAsync)];
 
         for (long input = 1; input <= 3; input++)
@@ -210,7 +210,7 @@ public sealed class WriteTests
 
     private static Task<TestCluster> StartAsync(int members) => TestCluster.StartAsync(members, configure: o =>
     {
-        o.AskTimeout = TimeSpan.FromMinutes(1);
+        o.Advanced.AskTimeout = TimeSpan.FromMinutes(1);
         o.AddReactor("shop", KeyPrefix.Of("/shop/"), () => new Hosting.Teller())
             .AddReactor("stock", KeyPrefix.Of("/shop/stock/"), () => new Hosting.Teller());
     });

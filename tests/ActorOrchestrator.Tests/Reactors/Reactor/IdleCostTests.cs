@@ -28,7 +28,8 @@ public sealed class IdleCostTests
     public async Task Only_the_default_interval_is_reported_and_once()
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o => o
-            .AddReactor<Hosting.Teller>(App.Prefix, configure: r => r.IdleTickInterval = TimeSpan.FromSeconds(1))
+            .AddReactor<Hosting.Teller>(App.Prefix, configure: r =>
+                r.Advanced.IdleTickInterval = TimeSpan.FromSeconds(1))
             .AddReactor("plain", App.Prefix, () => new Hosting.Teller()));
 
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(130));

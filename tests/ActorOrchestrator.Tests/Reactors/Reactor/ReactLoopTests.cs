@@ -67,7 +67,7 @@ public sealed class ReactLoopTests
     {
         _tick = context =>
         {
-            _stand.Time.Advance(_stand.Context.Options.TickBudget - TimeSpan.FromTicks(1));
+            _stand.Time.Advance(_stand.Context.Options.Advanced.TickBudget - TimeSpan.FromTicks(1));
             Assert.False(context.Budget.IsCancellationRequested);
             _stand.Time.Advance(TimeSpan.FromSeconds(1));
             Assert.True(context.Budget.IsCancellationRequested);

@@ -8,7 +8,8 @@ namespace ActorOrchestrator.Tests.Reactors.Reactor;
 /// </summary>
 public sealed class TickScheduleTests
 {
-    private readonly TickSchedule _schedule = new(new ReactorOptions { IdleTickInterval = TimeSpan.FromSeconds(10) });
+    private readonly TickSchedule _schedule =
+        new(new ReactorOptions { Advanced = { IdleTickInterval = TimeSpan.FromSeconds(10) } });
 
     [Fact]
     public void Starting_a_tick_uses_up_its_reasons()

@@ -110,7 +110,8 @@ public sealed class StateLoopSubmittingTests
     [Fact]
     public void T7_A_reactor_with_a_backlog_takes_turns_with_submissions()
     {
-        var stand = new StateStand(options => (options.TickInterval, options.TickBurst) = (TimeSpan.FromSeconds(2), 1));
+        var stand = new StateStand(options =>
+            (options.TickInterval, options.Advanced.TickBurst) = (TimeSpan.FromSeconds(2), 1));
         stand.List(10);
         stand.Tree.Carrier.Tell(new Submit([StateStand.Group("first")]), stand.User);
         stand.Tick(new TickResult.Continue([]) { HasBacklog = true });
@@ -272,7 +273,8 @@ public sealed class StateLoopSubmittingTests
 
     private static StateStand RateLimited()
     {
-        var stand = new StateStand(options => (options.TickInterval, options.TickBurst) = (TimeSpan.FromSeconds(2), 1));
+        var stand = new StateStand(options =>
+            (options.TickInterval, options.Advanced.TickBurst) = (TimeSpan.FromSeconds(2), 1));
         stand.List(10);
         stand.Tick(TickResult.Nothing);
         return stand;

@@ -16,7 +16,7 @@ public sealed class StateLoopTellingTests
     private const int TicksOfAMinute = 20 * 60;
 
     private readonly StateStand _stand =
-        new(options => options.IdleTickInterval = TimeSpan.FromMilliseconds(50));
+        new(options => options.Advanced.IdleTickInterval = TimeSpan.FromMilliseconds(50));
 
     public StateLoopTellingTests() => _stand.List(10);
 

@@ -195,7 +195,7 @@ public sealed class StateLoopTickingTests
     public void A_reactor_that_goes_on_failing_is_given_up_if_the_options_say_so()
     {
         var stand = new StateStand(
-            options => (options.ReactorFault, options.ReactorFaultsMax) = (ReactorFault.Resign, 3));
+            options => (options.Advanced.ReactorFault, options.Advanced.ReactorFaultsMax) = (ReactorFault.Resign, 3));
         stand.List(10);
         stand.Tree.Carrier.Parent.Expect<StateProtocol.Loaded>();
         for (int i = 0; i < 3; i++)

@@ -23,7 +23,7 @@ public sealed class CommitLoopProperties
 
     private static bool IsExact(int[] steps)
     {
-        var stand = new CommitStand(options => options.MaxOps = 10);
+        var stand = new CommitStand(options => options.Advanced.MaxOps = 10);
         var lost = new List<TxnRequest>();
         int groups = 0;
         int foreign = 0;

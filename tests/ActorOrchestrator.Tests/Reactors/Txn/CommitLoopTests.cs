@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Reactors.Txn;
 /// </summary>
 public sealed class CommitLoopTests
 {
-    private readonly CommitStand _stand = new(options => options.MaxOps = 16);
+    private readonly CommitStand _stand = new(options => options.Advanced.MaxOps = 16);
 
     [Fact]
     public void A_committed_group_is_told_with_its_barrier()

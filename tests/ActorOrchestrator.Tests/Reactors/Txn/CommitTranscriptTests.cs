@@ -31,10 +31,10 @@ public sealed class CommitTranscriptTests
         switch (words)
         {
             case ["limit", var operations]:
-                _stand = new CommitStand(options => options.MaxOps = Number(operations));
+                _stand = new CommitStand(options => options.Advanced.MaxOps = Number(operations));
                 return "a new store";
             case ["hold", "absent", "keys"]:
-                _stand = new CommitStand(options => options.AbsenceGuard = AbsenceGuard.Hold);
+                _stand = new CommitStand(options => options.Advanced.AbsenceGuard = AbsenceGuard.Hold);
                 return "a new store";
             case ["put", var key, var value]:
                 return Revision(_stand.Put("/app/" + key, value));

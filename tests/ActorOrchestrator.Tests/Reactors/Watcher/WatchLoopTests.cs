@@ -184,7 +184,8 @@ public sealed class WatchLoopTests
     public void W10_The_times_are_those_of_the_options()
     {
         var stand = new FeedStand(options =>
-            (options.WatchIdle, options.WatchSilent) = (TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(6)));
+            (options.Advanced.WatchIdle, options.Advanced.WatchSilent) =
+                (TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(6)));
         stand.Load(10);
         stand.Tree.Time.Advance(TimeSpan.FromSeconds(4));
         Assert.NotNull(stand.Stream.Receive().ProgressRequest);

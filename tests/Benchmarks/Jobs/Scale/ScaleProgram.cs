@@ -35,7 +35,7 @@ internal sealed class ScaleProgram(
         {
             options.UseEtcd(etcd).AddMessage<Ping>();
             options.MemberId = name;
-            options.TotalInboxLimit = Number(inboxLimit);
+            options.Advanced.TotalInboxLimit = Number(inboxLimit);
             if (name is Client)
             {
                 options.AddJobClient<int>("counters");

@@ -27,7 +27,7 @@ internal sealed record ScaleSettings
 
     public int ManyJobs { get; init; } = 100_000;
 
-    public int InboxLimit { get; init; } = new OrchestratorOptions().TotalInboxLimit;
+    public int InboxLimit { get; init; } = new OrchestratorOptions().Advanced.TotalInboxLimit;
 
     /// <summary>In a round that makes one call at a time.</summary>
     public int SerialCalls { get; init; } = 200;

@@ -29,14 +29,10 @@ internal sealed class Outbox(ReactorOptions limits)
     private const int MaxReads = 128;
     private const int MaxLetterBytes = 256 * 1024;
 
-    // How long a leader that cannot read batches gets single orders. The next batch shows whether it was replaced.
-    private static readonly TimeSpan SinglesFor = TimeSpan.FromSeconds(5);
-
     private readonly Dictionary<EtcdKey, KeyQueue> _queues = [];
     private readonly Queue<KeyQueue> _toRead = new();
     private readonly Queue<KeyQueue> _toShare = new();
     private readonly Queue<KeyQueue> _toSendApart = new();
-    private TimeSpan _singlesUntil = TimeSpan.MinValue;
     private int _commands;
     private int _reads;
     private int _sharedLetters;
@@ -48,7 +44,7 @@ internal sealed class Outbox(ReactorOptions limits)
         || (_toSendApart.Count > 0 && _otherLetters < MaxOtherLetters);
 
     // One more operation is for the epoch that new keys of one folder share.
-    private int MaxKeys => limits.MaxOps - OrderBatch.OwnOps - 1;
+    private int MaxKeys => limits.Advanced.MaxOps - OrderBatch.OwnOps - 1;
 
     // As in Nagle's algorithm, commands gather while others are under way: until they are about as many as those. So a
     // lone command leaves at once, and under load letters stay large, without a timer.
@@ -113,18 +109,12 @@ internal sealed class Outbox(ReactorOptions limits)
     /// <summary>The next letter to send; null if there is none now.</summary>
     public Letter? TakeLetter(TimeSpan now)
     {
-        bool sendsSingles = now < _singlesUntil;
-        while (sendsSingles && _toShare.TryDequeue(out KeyQueue? queue))
-        {
-            _toSendApart.Enqueue(queue);
-        }
-
         while (_otherLetters < MaxOtherLetters && _toSendApart.TryDequeue(out KeyQueue? queue))
         {
             if (!Expire(queue, now))
             {
                 var apart = new Letter();
-                Pack(apart, queue, sendsSingles ? 1 : BatchCodec.MaxOrders);
+                Pack(apart, queue);
                 _otherLetters++;
                 return apart;
             }
@@ -134,14 +124,10 @@ internal sealed class Outbox(ReactorOptions limits)
     }
 
     /// <summary>The leader has answered, in the transaction of a revision.</summary>
-    public void OnAnswered(Letter letter, OrderAnswer answer, long revision, TimeSpan now)
+    public void OnAnswered(Letter letter, OrderAnswer answer, long revision)
     {
         bool isBatch = letter.Entries.Count > 1;
-        if (answer.Code is OrderSteps.Unreadable && isBatch)
-        {
-            _singlesUntil = now + SinglesFor;
-        }
-        else if (answer.Code is not ("" or OrderSteps.Changed))
+        if (answer.Code is not ("" or OrderSteps.Changed))
         {
             Refuse(letter, new GroupOutcome.Aborted(answer.Code, answer.Message));
         }
@@ -225,7 +211,7 @@ internal sealed class Outbox(ReactorOptions limits)
             _toShare.Dequeue();
             if (!Expire(queue, now))
             {
-                Pack(letter, queue, BatchCodec.MaxOrders);
+                Pack(letter, queue);
             }
         }
 
@@ -240,13 +226,13 @@ internal sealed class Outbox(ReactorOptions limits)
     }
 
     private bool HasRoom(Letter letter, KeyQueue queue) =>
-        HasRoom(letter, queue.Chain?.Order ?? queue.Commands[0].Order!, BatchCodec.MaxOrders);
+        HasRoom(letter, queue.Chain?.Order ?? queue.Commands[0].Order!);
 
-    private bool HasRoom(Letter letter, KeyOrder order, int maxOrders) => letter.Entries.Count == 0
-        || (letter.Entries.Count < maxOrders
-            && letter.Bytes + BatchCodec.SizeOf(order) <= Math.Min(MaxLetterBytes, limits.MaxRequestBytes));
+    private bool HasRoom(Letter letter, KeyOrder order) => letter.Entries.Count == 0
+        || (letter.Entries.Count < BatchCodec.MaxOrders
+            && letter.Bytes + BatchCodec.SizeOf(order) <= Math.Min(MaxLetterBytes, limits.Advanced.MaxRequestBytes));
 
-    private void Pack(Letter letter, KeyQueue queue, int maxOrders)
+    private void Pack(Letter letter, KeyQueue queue)
     {
         letter.Queues.Add(queue);
         if (queue.Chain is { } chain)
@@ -255,7 +241,7 @@ internal sealed class Outbox(ReactorOptions limits)
             return;
         }
 
-        foreach (Forwarded command in TurnOf(queue).TakeWhile(command => HasRoom(letter, command.Order!, maxOrders)))
+        foreach (Forwarded command in TurnOf(queue).TakeWhile(command => HasRoom(letter, command.Order!)))
         {
             Add(command.Order!, [command]);
         }

@@ -117,7 +117,7 @@ internal sealed class OrderBatch(TreeKeys keys, ReactorOptions limits, long sess
         bool isNewEpoch = !_touched.Contains(epoch);
         int ops = OwnOps + _touched.Count + (_touched.Contains(key) ? 0 : 1) + (isNewEpoch ? 1 : 0);
         long bytes = order.Value.Length + CostOf(key.Bytes.Length) + (isNewEpoch ? CostOf(epoch.Bytes.Length) : 0);
-        if (ops > limits.MaxOps || _bytes + bytes > limits.MaxRequestBytes)
+        if (ops > limits.Advanced.MaxOps || _bytes + bytes > limits.Advanced.MaxRequestBytes)
         {
             // The first one does not fit even alone, at least by this estimate.
             return _touched.Count == 0 ? OrderVerdict.Alone : OrderVerdict.Later;

@@ -12,7 +12,7 @@ internal static class OrderSteps
     /// <summary>The message of <see cref="Changed"/>.</summary>
     public const string ChangedText = "Other writers changed the key on every attempt. Try again.";
 
-    /// <summary>The leader cannot read the value. Releases before 0.3.0 answer every batch so.</summary>
+    /// <summary>The leader cannot read the value.</summary>
     public const string Unreadable = "AO-STA-2401";
 
     /// <summary>No leader took it in time.</summary>

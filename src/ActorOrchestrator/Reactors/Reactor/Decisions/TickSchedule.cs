@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Reactors.Reactor;
 /// <summary>When the next tick of a reactor is due, and why. Times are on the monotonic clock. Pure.</summary>
 internal sealed class TickSchedule(ReactorOptions options)
 {
-    private readonly TokenBucket _rate = new(options.TickBurst, options.TickInterval);
+    private readonly TokenBucket _rate = new(options.Advanced.TickBurst, options.TickInterval);
     private TimeSpan _tickedAt;
     private TimeSpan? _requeueAt;
 
@@ -37,7 +37,7 @@ internal sealed class TickSchedule(ReactorOptions options)
     /// <summary>When the rate limit allows the next tick.</summary>
     public TimeSpan RateAt => _rate.NextAt;
 
-    private TimeSpan IdleInterval => options.IdleTickInterval
+    private TimeSpan IdleInterval => options.Advanced.IdleTickInterval
         ?? (options.IdleDefault > options.TickInterval ? options.IdleDefault : options.TickInterval);
 
     private TimeSpan? IdleAt => IdleInterval > TimeSpan.Zero ? _tickedAt + IdleInterval : null;

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Reactors.Txn;
 /// <summary>The groups that a tree has still to commit, in their order. Pure.</summary>
 internal sealed class PendingGroups(TxnChain chain, ReactorOptions options)
 {
-    private readonly GroupEvaluator _evaluator = new(chain.Form.Lease, options.WriteIdentical, confirms: true);
+    private readonly GroupEvaluator _evaluator = new(chain.Form.Lease, options.Advanced.WriteIdentical, confirms: true);
     private readonly List<PendingGroup> _pending = [];
     private readonly List<SettledOf> _settled = [];
     private readonly HashSet<string> _waiting = new(StringComparer.Ordinal);
@@ -89,7 +89,7 @@ internal sealed class PendingGroups(TxnChain chain, ReactorOptions options)
         {
             case Evaluation.Later later:
                 pending.LaterSince ??= now;
-                return now - pending.LaterSince < options.RetryLaterMax
+                return now - pending.LaterSince < options.Advanced.RetryLaterMax
                     ? null
                     : new Evaluation.Over(
                         new GroupOutcome.Abandoned(

@@ -14,7 +14,7 @@ internal sealed record TxnForm(
     FenceToken? Fence, EtcdKey Marker, long Lease, ReservedKeys Reserved, int MaxOps, int MaxBytes)
 {
     public static TxnForm Of(FenceToken? fence, long lease, TreeKeys keys, ReactorOptions options) =>
-        new(fence, keys.Marker, lease, keys.Reserved, options.MaxOps, options.MaxRequestBytes);
+        new(fence, keys.Marker, lease, keys.Reserved, options.Advanced.MaxOps, options.Advanced.MaxRequestBytes);
 
     /// <summary>The outcome of a group that exceeds a limit by itself.</summary>
     public GroupOutcome.Rejected TooLarge(string code, PatchScope group) => new(

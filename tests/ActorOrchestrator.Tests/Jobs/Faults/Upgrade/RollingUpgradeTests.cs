@@ -14,7 +14,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     private static readonly string[] Members = ["m1", "m2", "m3"];
 
     [UnixFact]
-    public async Task A_cluster_of_0_4_0_is_upgraded_and_rolled_back_without_losing_or_repeating_anything()
+    public async Task A_cluster_of_0_5_0_is_upgraded_and_rolled_back_without_losing_or_repeating_anything()
     {
         string releasedProgram = await BuildReleaseAsync();
         var ledger = new UpgradeLedger(Directory.CreateTempSubdirectory("ao-upgrade-").FullName);
@@ -56,7 +56,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         Directory.Delete(ledger.Folder, recursive: true);
     }
 
-    // With a login, a process spreads its claims over leases once no process of 0.4.0 is left. A rollback meets those.
+    // With a login, a process spreads its claims over leases. A rollback meets those.
     private static async Task SpreadClaimsAsync(JobClient jobs, EtcdClient client)
     {
         await RealTime.Eventually(async () =>

@@ -26,7 +26,7 @@ internal sealed class UpgradeCluster(ServerProcess etcd, UpgradeLedger ledger, s
             "Upgrade/Traffic.cs", "Upgrade/UpgradeActor.cs", "Upgrade/UpgradeLedger.cs", "Upgrade/UpgradeNode.cs",
         ];
         string[] sources = [.. files.Select(file => Path.Combine(folder, file))];
-        return ReleasedProgram.V040.BuildAsync(typeof(UpgradeNode), sources);
+        return ReleasedProgram.V050.BuildAsync(typeof(UpgradeNode), sources);
     }
 
     public void Start(string member, string release)
