@@ -62,7 +62,11 @@ public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<Plai
         await Server.ExecuteAsync("GRANT SELECT ON l.u TO late");
 
         Assert.DoesNotContain((await rig.LiveAsync()).Notes, note => note.Contains("waits for"));
-        Assert.Equal(["Insert new 3", "Snapshot t 0,0", "Snapshot u 1,2"], rig.Consumer.Story[1..]);
+
+        // A grant that comes while the feed is looking for the table can repeat its snapshot.
+        Assert.Equal(
+            ["Insert new 3", "Snapshot t 0,0", "Snapshot u 1,2"],
+            rig.Consumer.Story[1..].Distinct(StringComparer.Ordinal));
     }
 
     [Fact]
