@@ -77,12 +77,12 @@ public sealed class PackageTests(PackedFeed feed)
         StringComparer.Ordinal);
 
     [Fact]
-    public void The_replication_client_stands_alone_and_only_the_connectors_bring_a_database_driver()
+    public void The_replication_client_stands_alone_and_only_migration_and_capture_bring_a_database_driver()
     {
         Assert.DoesNotContain(DependenciesOf("ActorOrchestrator.MySql").Select(IdOf), id =>
             id is "Akka" || id.StartsWith("ActorOrchestrator", StringComparison.Ordinal));
         Assert.Equal(
-            ["ActorOrchestrator.DataMigration.MySql"],
+            ["ActorOrchestrator.ChangeCapture", "ActorOrchestrator.DataMigration.MySql"],
             Published.Packages.Where(id => DependenciesOf(id).Any(package => IdOf(package) is "MySqlConnector")));
     }
 

@@ -70,9 +70,11 @@ public sealed class TemplateTests(PackedFeed feed)
         (UserShell terminal, string folder) = Generate("actororchestrator");
 
         string tests = terminal.Run("dotnet", "test");
-        string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder), "--environment", "Development");
+
+        // Production comes first, because it would open the store that Development creates.
         var inProduction = Assert.Throws<InvalidOperationException>(
             () => terminal.RunUntil("Application started", _ => { }, ProgramIn(folder)));
+        string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder), "--environment", "Development");
 
         Assert.Matches("Passed: +2,", tests);
         Assert.Contains("shard 5 → ", output, StringComparison.Ordinal);
