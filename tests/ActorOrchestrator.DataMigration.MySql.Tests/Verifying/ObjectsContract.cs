@@ -62,6 +62,13 @@ public sealed class ObjectsContract(SourceServers servers)
             await subtask.Target.ExecuteAsync(advice.Split(": ")[1].Split(';')[0]);
         }
 
+        // MySQL names one privilege at a time, and an administrator as the definer also needs SYSTEM_USER.
+        await using TaskServers between = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
+        foreach (string advice in await Rehearsal.TryObjectsAsync(between.Target, found, default))
+        {
+            await subtask.Target.ExecuteAsync(advice.Split(": ")[1].Split(';')[0]);
+        }
+
         await using TaskServers after = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
         Assert.Empty(await ObjectPrivileges.MissingAsync(after.Target, found.Missing, default));
         Assert.Empty(await Rehearsal.TryObjectsAsync(after.Target, found, default));
