@@ -106,7 +106,9 @@ internal static class CaptureBenchmarks
         using var broker = new MockBroker();
         await using WebApplication web = await AnswerAllAsync();
         string kafka = $"sink: {{ type: kafka, brokers: '{broker.Address}' }}\n";
-        const string Connector = "debezium:\n  topic.prefix: b\n  database.include.list: shop\n";
+
+        // A feed refuses a topic that has the messages of an earlier row in another format.
+        const string Connector = "debezium:\n  topic.prefix: connector\n  database.include.list: shop\n";
         foreach ((string name, string feed) in new[]
         {
             ("log to the mock broker", kafka + Tables),
