@@ -3,7 +3,7 @@ namespace ShardMerge;
 /// <summary>A change of a table's schema, and what it does to its rows.</summary>
 /// <param name="Sql">What follows ALTER TABLE and the table's name.</param>
 /// <param name="Apply">What a database would do.</param>
-public sealed record Alteration(string Sql, Action<Shard> Apply)
+internal sealed record Alteration(string Sql, Action<Shard> Apply)
 {
     /// <summary>What happens to orders. All shards have the same changes in the same order: pessimistic.</summary>
     public static IReadOnlyList<Alteration> OfOrders { get; } =

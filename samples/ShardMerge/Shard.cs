@@ -6,7 +6,7 @@ namespace ShardMerge;
 /// <param name="schema">Its schema.</param>
 /// <param name="table">Its name.</param>
 /// <param name="firstKey">Its keys are from here on, so that no two shards have the same.</param>
-public sealed class Shard(string schema, string table, long firstKey)
+internal sealed class Shard(string schema, string table, long firstKey)
 {
     private readonly SortedDictionary<long, SortedDictionary<string, string?>> _rows = [];
     private readonly SortedDictionary<string, string?> _columns = new(StringComparer.Ordinal);

@@ -9,7 +9,7 @@ namespace ShardMerge;
 /// <param name="seed">The same seed gives the same events.</param>
 /// <param name="hasConflict">Whether the first source contradicts the others for a while. Then its events from
 /// <see cref="SourceLog.Contested"/> on must come after the others have noticed, or a person has to decide.</param>
-public sealed class ShardWorkload(int rows = 400, int seed = 1, bool hasConflict = false)
+internal sealed class ShardWorkload(int rows = 400, int seed = 1, bool hasConflict = false)
 {
     private const int Sources = 3;
 

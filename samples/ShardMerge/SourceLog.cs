@@ -4,7 +4,7 @@ namespace ShardMerge;
 
 /// <summary>Everything that happens in one source: rows and schema changes of its four tables, as an event
 /// log.</summary>
-public sealed class SourceLog
+internal sealed class SourceLog
 {
     private readonly List<string> _events = [];
     private readonly List<string> _tables = [];

@@ -59,9 +59,6 @@ internal static class Limits
     /// <summary>Events on the screen of <c>ao dev</c>.</summary>
     public const int EventsShown = 8;
 
-    /// <summary>How long a member with <c>--with work</c> rests between steps, unless it is said.</summary>
-    public static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(50);
-
     /// <summary>Events of a source of <c>ao dev</c> between two changes of a schema.</summary>
     public const int DevRows = 400;
 

@@ -7,3 +7,6 @@ using var interrupts = new Interrupts(beforeAbort: () => console?.Dispose());
 CancellationToken stop = OperatingSystem.IsWindows() ? StopEvent.Listen(interrupts.Stop) : interrupts.Stop;
 string[] words = ServerProcess.IsNameOfProcess() ? [ServerProcess.Verb, .. args] : args;
 return await Ao.RunAsync(words, Shell.OfThisProcess(TimeProvider.System, console), stop);
+
+// Without a declaration, the web SDK generates a public one.
+internal static partial class Program;

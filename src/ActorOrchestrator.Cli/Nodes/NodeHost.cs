@@ -14,7 +14,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using WorkAssignment;
 
 namespace ActorOrchestrator.Cli.Nodes;
 
@@ -128,11 +127,8 @@ internal sealed class NodeHost : IAsyncDisposable
             case { Work: NodeWork.Migration }:
                 services.AddActorOrchestrator(migration, o => Name(AddMigration(o, setting, address)));
                 break;
-            case { Work: NodeWork.Counters }:
-                services.AddActorOrchestrator("demo", o => Name(CounterJobs.AddTo(o, CounterJobs.Root)));
-                break;
             default:
-                services.AddActorOrchestrator("work", o => Name(AddJobs(o, setting)));
+                services.AddActorOrchestrator("demo", o => Name(CounterJobs.AddTo(o, CounterJobs.Root)));
                 break;
         }
 
@@ -156,8 +152,7 @@ internal sealed class NodeHost : IAsyncDisposable
     {
         { Work: NodeWork.Capture, Feeds: { } feeds } => feeds.Root,
         { Work: NodeWork.Migration } => DmKeys.Of(setting.Migration.Cluster).Root,
-        { Work: NodeWork.Counters } => CounterJobs.Root,
-        _ => WorkKeys.Prefix,
+        _ => CounterJobs.Root,
     };
 
     private static OrchestratorOptions AddMigration(OrchestratorOptions o, NodeSetting setting, string address)
@@ -182,12 +177,6 @@ internal sealed class NodeHost : IAsyncDisposable
             }.WithMySql(),
             setting.Migration);
     }
-
-    private static OrchestratorOptions AddJobs(OrchestratorOptions o, NodeSetting setting) => o
-        .AddReactor<Assigner>(WorkKeys.Prefix)
-        .AddReactor(
-            nameof(Worker), WorkKeys.Prefix, () => new Worker(setting.Name), ReactorScope.Member,
-            worker => worker.TickInterval = setting.Pace);
 
     private async Task ListenAsync(IOrchestrator orchestrator, HandOver handOver)
     {

@@ -49,9 +49,6 @@ internal sealed record NodeSetting
     /// <summary>Where it keeps files of its own.</summary>
     public string Data { get; init; } = "ao-data";
 
-    /// <summary>How long it rests between steps of <c>--with work</c>.</summary>
-    public TimeSpan Pace { get; init; } = Limits.Pace;
-
     /// <summary>Whether it serves the web page, and the API of the whole cluster.</summary>
     public bool HasDashboard { get; init; }
 
@@ -76,9 +73,6 @@ internal enum NodeWork
 
     /// <summary>It runs feeds.</summary>
     Capture,
-
-    /// <summary>It shares work by two reactors.</summary>
-    Jobs,
 
     /// <summary>It runs <see cref="CounterJobs"/>.</summary>
     Counters,

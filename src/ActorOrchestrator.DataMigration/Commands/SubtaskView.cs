@@ -125,16 +125,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
 
         if (report is null)
         {
-            return new SubtaskView(config, Stage.New)
-            {
-                Worker = worker,
-                Reason = $"{worker} has not reported yet" + config.Form switch
-                {
-                    SubtaskConfig.ConnectorForm => "; if it runs a release without connectors, upgrade it",
-                    SubtaskConfig.RulesForm => "; if it runs a release before 0.3.0, upgrade it",
-                    _ => "",
-                },
-            };
+            return new SubtaskView(config, Stage.New) { Worker = worker, Reason = $"{worker} has not reported yet" };
         }
 
         bool isWaiting = report.WaitsFor is not "";

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration;
 /// <param name="TablePattern">Such as <c>t_*</c>; empty for all tables, and for statements about the schema itself.
 /// </param>
 /// <param name="Action">Whether matching events are ignored, all others are, or they stop the task.</param>
-public sealed record EventFilter(
+internal sealed record EventFilter(
     string SchemaPattern, string TablePattern = "", FilterAction Action = FilterAction.Ignore) : Stored
 {
     /// <summary>Kinds of events, such as <c>delete</c>, <c>truncate table</c> or <c>all ddl</c>.</summary>
@@ -21,7 +21,7 @@ public sealed record EventFilter(
 
 /// <summary>What happens to the events that match a filter.</summary>
 [JsonConverter(typeof(KebabEnum<FilterAction>))]
-public enum FilterAction
+internal enum FilterAction
 {
     /// <summary>They are left out.</summary>
     Ignore,

@@ -20,6 +20,6 @@ namespace ActorOrchestrator.DataMigration;
 /// <param name="DeleteValueExpr">
 /// Applies to deleted rows, as far as the event has their values: the key columns.
 /// </param>
-public sealed record ExpressionFilter(
+internal sealed record ExpressionFilter(
     string Schema, string Table, string InsertValueExpr = "", string UpdateOldValueExpr = "",
     string UpdateNewValueExpr = "", string DeleteValueExpr = "") : Stored;

@@ -18,16 +18,19 @@ public sealed record SourceConfig(
     public Upstream From { get => field ?? new Upstream(); init; }
 
     /// <summary>Which workers may serve it.</summary>
-    public SourcePlacement Placement { get => field ?? new SourcePlacement(); init; }
+    [JsonInclude]
+    internal SourcePlacement Placement { get => field ?? new SourcePlacement(); init; }
 
     /// <summary>When the oldest relay log files are purged. It can be changed at any time.</summary>
-    public SourcePurge Purge { get => field ?? new SourcePurge(); init; }
+    [JsonInclude]
+    internal SourcePurge Purge { get => field ?? new SourcePurge(); init; }
 
     /// <summary>
     /// Event filters for all tasks on this source. A task that is already running keeps the filters that it started
     /// with.
     /// </summary>
-    public ImmutableArray<EventFilter> Filters { get => field.IsDefault ? [] : field; init; }
+    [JsonInclude]
+    internal ImmutableArray<EventFilter> Filters { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Whether schema and table patterns are case-sensitive in all tasks on this source.</summary>
     /// <value>The default is false: each task's own setting applies.</value>
@@ -65,12 +68,12 @@ public sealed record Upstream(string Directory = "") : Stored
 /// <param name="Expires">Hours after which a file that was copied is deleted; 87,600 at most, 0 for never.</param>
 /// <param name="RemainSpace">Gigabytes: while the disk has less free space, files are deleted whatever their age; 0 for
 /// never.</param>
-public sealed record SourcePurge(int Interval = 3_600, int Expires = 0, int RemainSpace = 15) : Stored;
+internal sealed record SourcePurge(int Interval = 3_600, int Expires = 0, int RemainSpace = 15) : Stored;
 
 /// <summary>Which workers may serve a source, until a command changes it.</summary>
 /// <param name="Weight">How much of a worker's capacity it takes; 1 at least.</param>
 /// <param name="Pin">The only worker that may serve it; empty for any.</param>
-public sealed record SourcePlacement(int Weight = 1, string Pin = "") : Stored
+internal sealed record SourcePlacement(int Weight = 1, string Pin = "") : Stored
 {
     /// <summary>Labels that its worker must have.</summary>
     public ImmutableSortedDictionary<string, string> Require

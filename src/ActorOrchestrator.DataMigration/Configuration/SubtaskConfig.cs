@@ -13,18 +13,10 @@ internal sealed record SubtaskConfig(
     string Task, string Source, TaskMode Mode = TaskMode.All, ShardMode ShardMode = ShardMode.None,
     bool IsStrict = false, string MetaSchema = "dm_meta") : Stored
 {
-    /// <summary>The form of subtasks that need a connector. Releases without connectors set them aside; otherwise they
-    /// would take any source for an event log, and any target for a folder.</summary>
-    public const int ConnectorForm = 2;
+    /// <summary>The form that is written. Each earlier form has a subset of its fields.</summary>
+    public const int Format = 4;
 
-    /// <summary>The form of subtasks with a rule that version 0.2.0 would pass over, and so write other rows.</summary>
-    public const int RulesForm = 3;
-
-    /// <summary>The form of subtasks with <c>follow-shards</c>, for which version 0.4.0 would keep rows silently.
-    /// </summary>
-    public const int FollowForm = 4;
-
-    internal override int NewestForm => FollowForm;
+    internal override int NewestForm => Format;
 
     /// <summary>Grows when the task is to begin anew: a checkpoint of a smaller life is not continued. 0 continues any.
     /// </summary>

@@ -4,7 +4,7 @@ using ActorOrchestrator.DataMigration.Keys;
 namespace ActorOrchestrator.DataMigration;
 
 /// <summary>How a task reads one source and writes its rows.</summary>
-public sealed record SubtaskSettings : Stored
+internal sealed record SubtaskSettings : Stored
 {
     private static readonly ImmutableArray<string> ShadowTables = [NameRules.GhostTables];
     private static readonly ImmutableArray<string> TrashTables = [NameRules.TrashTables];
@@ -89,11 +89,11 @@ public sealed record SubtaskSettings : Stored
 /// <param name="BinlogName">The file, such as <c>mysql-bin.000007</c>; empty if the GTID set is sufficient.</param>
 /// <param name="BinlogPos">The offset in the file, in bytes; 4 at least.</param>
 /// <param name="BinlogGtid">The transactions before that place; empty if they are not known.</param>
-public sealed record BinlogMeta(string BinlogName = "", long BinlogPos = 4, string BinlogGtid = "") : Stored;
+internal sealed record BinlogMeta(string BinlogName = "", long BinlogPos = 4, string BinlogGtid = "") : Stored;
 
 /// <summary>What happens to a row of a full copy whose key the target has already.</summary>
 [JsonConverter(typeof(KebabEnum<DuplicateRows>))]
-public enum DuplicateRows
+internal enum DuplicateRows
 {
     /// <summary>It stops the task.</summary>
     Error,
@@ -107,7 +107,7 @@ public enum DuplicateRows
 
 /// <summary>How a full copy is matched with a position in the binlog.</summary>
 [JsonConverter(typeof(KebabEnum<DumpConsistency>))]
-public enum DumpConsistency
+internal enum DumpConsistency
 {
     /// <summary>In the best way that the server and the account allow.</summary>
     Auto,

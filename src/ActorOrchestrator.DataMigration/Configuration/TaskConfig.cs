@@ -17,31 +17,36 @@ public sealed record TaskConfig(
 
     /// <summary>Its sources, with the names of the rules that apply to them.</summary>
     [JsonPropertyName("mysql-instances")]
-    public ImmutableArray<TaskInstance> Instances { get => field.IsDefault ? [] : field; init; }
+    [JsonInclude]
+    internal ImmutableArray<TaskInstance> Instances { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Rules that say which table goes where, by name.</summary>
-    public ImmutableSortedDictionary<string, RouteRule> Routes
+    [JsonInclude]
+    internal ImmutableSortedDictionary<string, RouteRule> Routes
     {
         get => field ?? ImmutableSortedDictionary<string, RouteRule>.Empty;
         init;
     }
 
     /// <summary>The block and allow lists, by name.</summary>
-    public ImmutableSortedDictionary<string, BlockAllowList> BlockAllowList
+    [JsonInclude]
+    internal ImmutableSortedDictionary<string, BlockAllowList> BlockAllowList
     {
         get => field ?? ImmutableSortedDictionary<string, BlockAllowList>.Empty;
         init;
     }
 
     /// <summary>Events that are left out, by name.</summary>
-    public ImmutableSortedDictionary<string, EventFilter> Filters
+    [JsonInclude]
+    internal ImmutableSortedDictionary<string, EventFilter> Filters
     {
         get => field ?? ImmutableSortedDictionary<string, EventFilter>.Empty;
         init;
     }
 
     /// <summary>Rows that are left out by their values, by name.</summary>
-    public ImmutableSortedDictionary<string, ExpressionFilter> ExpressionFilter
+    [JsonInclude]
+    internal ImmutableSortedDictionary<string, ExpressionFilter> ExpressionFilter
     {
         get => field ?? ImmutableSortedDictionary<string, ExpressionFilter>.Empty;
         init;
@@ -76,7 +81,7 @@ public sealed record TargetDatabase(string Kind = "files", string Directory = ""
 /// <summary>The part of a task on one source.</summary>
 /// <param name="SourceId">The source.</param>
 /// <param name="BlockAllowList">The name of its list; empty for none.</param>
-public sealed record TaskInstance(string SourceId, string BlockAllowList = "") : Stored
+internal sealed record TaskInstance(string SourceId, string BlockAllowList = "") : Stored
 {
     /// <summary>Names of its routes.</summary>
     public ImmutableArray<string> RouteRules { get => field.IsDefault ? [] : field; init; }
@@ -97,7 +102,7 @@ public sealed record TaskInstance(string SourceId, string BlockAllowList = "") :
 /// <param name="TablePattern">Such as <c>t_*</c>; empty routes the schema only.</param>
 /// <param name="TargetSchema">The schema downstream.</param>
 /// <param name="TargetTable">The table downstream; empty keeps its name.</param>
-public sealed record RouteRule(
+internal sealed record RouteRule(
     string SchemaPattern, string TablePattern = "", string TargetSchema = "", string TargetTable = "") : Stored
 {
     /// <summary>A column of the target that gets a part of the upstream table's name.</summary>
@@ -117,10 +122,10 @@ public sealed record RouteRule(
 /// unique key, so shards may use the same ids.</summary>
 /// <param name="Regexp">Is matched against the name; the column gets the text of its groups, joined.</param>
 /// <param name="TargetColumn">The column's name; the upstream tables must not have it.</param>
-public sealed record NameColumn(string Regexp, string TargetColumn) : Stored;
+internal sealed record NameColumn(string Regexp, string TargetColumn) : Stored;
 
 /// <summary>Selects what is migrated: first by schema, then by table. Names may be patterns.</summary>
-public sealed record BlockAllowList : Stored
+internal sealed record BlockAllowList : Stored
 {
     /// <summary>Only these schemas; none means all.</summary>
     public ImmutableArray<string> DoDbs { get => field.IsDefault ? [] : field; init; }
@@ -138,7 +143,7 @@ public sealed record BlockAllowList : Stored
 /// <summary>A table, or a pattern of tables.</summary>
 /// <param name="DbName">The schema.</param>
 /// <param name="TblName">The table.</param>
-public sealed record TableRule(string DbName, string TblName) : Stored;
+internal sealed record TableRule(string DbName, string TblName) : Stored;
 
 /// <summary>What a task moves.</summary>
 [JsonConverter(typeof(KebabEnum<TaskMode>))]

@@ -11,29 +11,13 @@ internal static class TaskSplitter
         .. from instance in task.Instances
            let source = sourceOf(instance.SourceId)
                ?? throw new ArgumentException($"Source \"{instance.SourceId}\" has no configuration.", nameof(task))
-           let subtask = Subtask(task, instance, source)
-           select subtask with { Form = FormOf(subtask) },
+           select Subtask(task, instance, source),
     ];
-
-    private static int FormOf(SubtaskConfig subtask) => subtask switch
-    {
-        { Settings.FollowShards: true } => SubtaskConfig.FollowForm,
-        _ when HasNewRules(subtask) => SubtaskConfig.RulesForm,
-        _ => subtask.Form,
-    };
-
-    private static bool HasNewRules(SubtaskConfig subtask) =>
-        subtask.Settings is { Where: not null } or { OnDuplicate: not DuplicateRows.Error }
-        || subtask.Routes.Any(rule => ShardColumns.Of(rule).Any())
-        || subtask.EventFilters.Any(filter => filter.Action is FilterAction.Error
-            || (EventWords.Read(filter.Events) & EventKinds.Parts) is not EventKinds.None);
 
     private static SubtaskConfig Subtask(TaskConfig task, TaskInstance instance, SourceConfig source) =>
         new(task.Name, source.SourceId, task.TaskMode, task.ShardMode, task.StrictOptimisticShardMode, task.MetaSchema)
         {
-            Form = source.Flavor is Flavors.EventLog && task.TargetDatabase.Kind is "files" or "memory"
-                ? Stored.Newest
-                : SubtaskConfig.ConnectorForm,
+            Form = SubtaskConfig.Format,
             Matching = task.CaseSensitive || source.CaseSensitive ? Matching.SameCase : Matching.AnyCase,
             Flavor = source.Flavor,
             From = source.From,

@@ -10,7 +10,7 @@ public sealed record EtcdError(
     string Code, GrpcStatusCode Status, string Text, ErrorClass Class, bool RaisesAlarm = false)
 {
     /// <summary>What the client does about its token, once, before it gives up with the class.</summary>
-    public TokenRemedy Remedy { get; init; }
+    internal TokenRemedy Remedy { get; init; }
 
     /// <summary>The class for a request that writes nothing, where it is not the one that follows.</summary>
     internal ErrorClass? ClassOfRead { get; init; }

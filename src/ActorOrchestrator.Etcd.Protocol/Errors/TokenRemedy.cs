@@ -1,7 +1,7 @@
 namespace ActorOrchestrator.Etcd.Protocol;
 
 /// <summary>What a client can do about its token when a call was refused, before it repeats the call once.</summary>
-public enum TokenRemedy
+internal enum TokenRemedy
 {
     /// <summary>Nothing: the token is not the reason.</summary>
     None,

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Etcd.Protocol;
 /// <remarks>
 /// <para>Payloads are slices of the input: nothing is copied, kept between calls, or allocated.</para>
 /// </remarks>
-public readonly struct GrpcFrameReader
+internal readonly struct GrpcFrameReader
 {
     private const byte PlainFlag = 0;
     private const byte CompressedFlag = 1;

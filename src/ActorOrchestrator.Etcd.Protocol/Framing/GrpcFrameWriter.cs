@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Etcd.Protocol;
 /// <remarks>
 /// <para>The message is encoded once, straight into the memory of the output; no array lies in between.</para>
 /// </remarks>
-public static class GrpcFrameWriter
+internal static class GrpcFrameWriter
 {
     /// <summary>Bytes in front of each payload: one for the flag, four for the length, big-endian.</summary>
     public const int PrefixBytes = 5;

@@ -3,7 +3,7 @@ using System.Text;
 namespace ActorOrchestrator.Etcd.Protocol;
 
 /// <summary>Names and values of the headers and trailers of a call (G4). HTTP/2 has names in lower case.</summary>
-public static class GrpcHeaders
+internal static class GrpcHeaders
 {
     /// <summary>Name: what the body is.</summary>
     public const string ContentType = "content-type";

@@ -4,7 +4,7 @@ using System.Text;
 namespace ActorOrchestrator.Etcd.Protocol;
 
 /// <summary>The text of <c>grpc-message</c>: UTF-8, percent-encoded, since headers are ASCII.</summary>
-public static class GrpcMessageText
+internal static class GrpcMessageText
 {
     private const byte FirstPlain = 0x20;
     private const byte LastPlain = 0x7E;

@@ -5,7 +5,7 @@ using System.Text;
 namespace ActorOrchestrator.Etcd.Protocol;
 
 /// <summary>The value of <c>grpc-status</c>: the status code as a decimal number (G4).</summary>
-public static class GrpcStatus
+internal static class GrpcStatus
 {
     private static readonly ImmutableArray<string> Values =
     [

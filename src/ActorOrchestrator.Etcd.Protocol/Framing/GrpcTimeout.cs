@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Etcd.Protocol;
 /// before the client does.
 /// </para>
 /// </remarks>
-public static class GrpcTimeout
+internal static class GrpcTimeout
 {
     /// <summary>No value is longer.</summary>
     public const int MaxBytes = DigitsMax + 1;

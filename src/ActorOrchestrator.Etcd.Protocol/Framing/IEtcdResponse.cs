@@ -1,7 +1,7 @@
 namespace ActorOrchestrator.Etcd.Protocol;
 
 /// <summary>A response with etcd's header.</summary>
-public interface IEtcdResponse
+internal interface IEtcdResponse
 {
     /// <summary>Who answered, and at which revision and term; null if the server left it out.</summary>
     ResponseHeader Header { get; }

@@ -13,13 +13,12 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 /// each has come with writes and compactions. They tell each other the result, and each judges by itself: one that
 /// differs from the majority stops, the leader included; whoever leads then raises the alarm for it. If voters differ
 /// and no majority agrees, nobody can say who is right, and the alarm stops the writes of the whole cluster.</para>
-/// <para>Silence proves nothing: a member may be down, slow, or of 0.2.0.</para>
+/// <para>Silence proves nothing: a member may be down or slow.</para>
 /// </remarks>
 /// <param name="core">The member.</param>
 /// <param name="raft">Knows the voters.</param>
-/// <param name="history">Knows who takes no part.</param>
 /// <param name="setting">The member's.</param>
-internal sealed class CorruptionCheck(MemberCore core, RaftNode raft, HistoryGuard history, MemberSetting setting)
+internal sealed class CorruptionCheck(MemberCore core, RaftNode raft, MemberSetting setting)
 {
     // Several members may start, and so ask, at the same time.
     private const int ComparisonsKept = 8;
@@ -186,7 +185,7 @@ internal sealed class CorruptionCheck(MemberCore core, RaftNode raft, HistoryGua
             return;
         }
 
-        foreach (ulong member in core.Members.All.Keys.Where(id => digests.Of(id) is null && !history.IsOld(id)))
+        foreach (ulong member in core.Members.All.Keys.Where(id => digests.Of(id) is null))
         {
             core.Send(member, new PeerFrame.Digest(index, digests.Of(raft.Id)!.Value, WantsAnswer: true));
         }
@@ -217,7 +216,7 @@ internal sealed class CorruptionCheck(MemberCore core, RaftNode raft, HistoryGua
             Array.ForEach(differing, member => Raise(member, index));
             _isVerified |= coversStart;
         }
-        else if (_ticks > deadline || voters.All(id => digests.Of(id) is not null || history.IsOld(id)))
+        else if (_ticks > deadline || voters.All(id => digests.Of(id) is not null))
         {
             bool isDisputed = differing.Any(voters.Contains);
             if (isDisputed && raft.Conf.IsVoter(raft.Id))

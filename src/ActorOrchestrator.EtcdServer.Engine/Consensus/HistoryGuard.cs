@@ -18,8 +18,8 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
     // A member without a leader asks for votes at least every two election timeouts, which renews what is known.
     private const int ElectionsRemembered = 5;
 
-    // The id of each member's newest term, as last heard; null for a member of 0.2.0, which tells none.
-    private readonly ConcurrentDictionary<ulong, ulong?> _latestIds = new();
+    // The id of each member's newest term, as last heard.
+    private readonly ConcurrentDictionary<ulong, ulong> _latestIds = new();
     private readonly Dictionary<ulong, long> _divergedAt = [];
     private volatile bool _hasDiverged;
     private Task _confirming = Task.CompletedTask;
@@ -31,16 +31,12 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
     /// <summary>Whether there has ever been one. Any thread.</summary>
     public bool HasDiverged => _hasDiverged;
 
-    /// <summary>Whether a member was last heard as one of 0.2.0, which takes no part in checks.</summary>
-    public bool IsOld(ulong member) => _latestIds.TryGetValue(member, out ulong? id) && id is null;
-
     /// <summary>The frame for a message of this member. Any thread.</summary>
     public PeerFrame.Consensus Wrap(in Message message)
     {
         long applied = core.Progress.Applied;
         Timeline timeline = core.Timeline;
-        bool isKnown = _latestIds.TryGetValue(message.To, out ulong? id)
-            && (id is null || (id != 0 && id == timeline.LatestId));
+        bool isKnown = _latestIds.TryGetValue(message.To, out ulong id) && id != 0 && id == timeline.LatestId;
         return new(message) { Latest = timeline.Latest(applied), Spans = isKnown ? [] : timeline.Spans };
     }
 
@@ -50,14 +46,10 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
     /// <param name="applied">The newest entry that this member has applied.</param>
     public bool Admits(ulong from, PeerFrame.Consensus frame, long applied)
     {
-        if (!_latestIds.TryGetValue(from, out ulong? known) || known != frame.Latest?.Id)
+        TermSpan latest = frame.Latest;
+        if (!_latestIds.TryGetValue(from, out ulong known) || known != latest.Id)
         {
-            _latestIds[from] = frame.Latest?.Id;
-        }
-
-        if (frame.Latest is not { } latest)
-        {
-            return true;
+            _latestIds[from] = latest.Id;
         }
 
         Timeline timeline = core.Timeline;

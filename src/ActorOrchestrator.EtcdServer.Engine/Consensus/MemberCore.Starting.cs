@@ -46,7 +46,7 @@ internal sealed partial class MemberCore
             _calls = new LeaderCalls(_raft, _completions, Send, _ids.NextNumber());
             _changes = new MemberChanges(_raft, _completions, _peers, setting);
             _leader = new LeaderWatch(_raft, _completions, setting);
-            _check = new CorruptionCheck(this, _raft, _history, setting);
+            _check = new CorruptionCheck(this, _raft, setting);
             Watches = new WatchHub(setting.Watches, setting.Time, () => View);
             Replay();
             _feed = new RevisionFeed(View.Revision + 1);

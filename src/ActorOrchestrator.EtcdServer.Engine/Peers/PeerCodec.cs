@@ -164,8 +164,7 @@ internal static class PeerCodec
     private static void Write(PeerFrame.Consensus frame, IBufferWriter<byte> output)
     {
         Message message = frame.Message;
-        int size = SizeOf(message.Entries.Span)
-            + (frame.Latest is null ? 0 : TermSpan.Bytes + Timeline.SizeOf(frame.Spans));
+        int size = SizeOf(message.Entries.Span) + TermSpan.Bytes + Timeline.SizeOf(frame.Spans);
         ByteWriter writer = Begin(output, Kind.Consensus, size);
         writer.Byte((byte)message.Kind);
         writer.UInt64(message.From);
@@ -187,22 +186,13 @@ internal static class PeerCodec
             writer.Bytes(entry.Data.Span);
         }
 
-        if (frame.Latest is { } latest)
-        {
-            latest.Write(ref writer);
-            Timeline.Write(frame.Spans, ref writer);
-        }
-
+        frame.Latest.Write(ref writer);
+        Timeline.Write(frame.Spans, ref writer);
         output.Advance(PrefixBytes + 1 + size);
     }
 
-    private static PeerFrame.Consensus ReadConsensus(ref ByteReader input)
-    {
-        Message message = ReadMessage(ref input);
-        return input.Remaining == 0
-            ? new(message)
-            : new(message) { Latest = TermSpan.Read(ref input), Spans = Timeline.Read(ref input) };
-    }
+    private static PeerFrame.Consensus ReadConsensus(ref ByteReader input) =>
+        new(ReadMessage(ref input)) { Latest = TermSpan.Read(ref input), Spans = Timeline.Read(ref input) };
 
     private static Message ReadMessage(ref ByteReader input) =>
         new((MessageKind)input.Byte(), input.UInt64(), input.UInt64(), input.Int64())

@@ -14,8 +14,8 @@ internal abstract record PeerFrame
     /// <summary>A message of Raft. Proposals carry the only term in which they may enter the log.</summary>
     public sealed record Consensus(Message Message) : PeerFrame
     {
-        /// <summary>The newest span of the sender's timeline; null from a member of 0.2.0.</summary>
-        public TermSpan? Latest { get; init; }
+        /// <summary>The newest span of the sender's timeline.</summary>
+        public TermSpan Latest { get; init; }
 
         /// <summary>All its spans, unless it knows that the receiver has them.</summary>
         public ImmutableArray<TermSpan> Spans { get; init; } = [];

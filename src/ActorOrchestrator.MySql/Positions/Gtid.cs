@@ -12,7 +12,7 @@ public abstract record Gtid
 /// <param name="Source">The <c>server_uuid</c> of the server that first committed the transaction.</param>
 /// <param name="Tag">The tag in lower case; empty if there is none.</param>
 /// <param name="Number">Counts from 1 for each source and tag.</param>
-public sealed record MySqlGtid(Guid Source, string Tag, long Number) : Gtid
+internal sealed record MySqlGtid(Guid Source, string Tag, long Number) : Gtid
 {
     /// <summary>Returns <c>uuid:number</c> or <c>uuid:tag:number</c>.</summary>
     public override string ToString() => Tag.Length == 0 ? $"{Source}:{Number}" : $"{Source}:{Tag}:{Number}";
@@ -22,7 +22,7 @@ public sealed record MySqlGtid(Guid Source, string Tag, long Number) : Gtid
 /// <param name="Domain">The replication domain.</param>
 /// <param name="ServerId">The server that first committed the transaction.</param>
 /// <param name="Sequence">Counts within the domain.</param>
-public sealed record MariaDbGtid(uint Domain, uint ServerId, ulong Sequence) : Gtid
+internal sealed record MariaDbGtid(uint Domain, uint ServerId, ulong Sequence) : Gtid
 {
     /// <summary>Returns <c>domain-server-sequence</c>.</summary>
     public override string ToString() => $"{Domain}-{ServerId}-{Sequence}";

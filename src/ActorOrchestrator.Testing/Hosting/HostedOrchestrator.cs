@@ -30,7 +30,7 @@ internal sealed class HostedOrchestrator : IDisposable
 
     public MessageSender Sender => _orchestrator.Sender;
 
-    /// <summary>Of jobs and leader's actors. One counts until its code has ended and its services are disposed of.
+    /// <summary>Of jobs. One counts until its code has ended and its services are disposed of.
     /// </summary>
     public long Instances => Interlocked.Read(ref _instances);
 

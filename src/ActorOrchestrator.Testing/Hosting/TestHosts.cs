@@ -21,7 +21,7 @@ namespace ActorOrchestrator.Testing;
 /// <para>The application's own code registers its services. Whichever etcd it chooses, its orchestrators use the one in
 /// memory, and so does an <see cref="IEtcdClient"/> of its container; an embedded etcd is not started. A host's name is
 /// its member id.</para>
-/// <para>A fault does not wait for a lease to expire. The victim's sessions end locally, its jobs and leader's actors
+/// <para>A fault does not wait for a lease to expire. The victim's sessions end locally, its jobs
 /// end, and only then do its leases go: the order of a real fault, without the seconds.</para>
 /// <para>Start, stop and faults are awaited one after the other. Each wait ends after <see cref="Timeout"/> with a
 /// <see cref="TimeoutException"/> that has the state and the last warnings of each host.</para>

@@ -18,7 +18,7 @@ public static class TestJob
     public static TestJob<TValue, object> Of<TValue>(TValue value, IServiceProvider? services = null) =>
         new(value) { Services = services ?? ActorProducer.NoServices };
 
-    /// <summary>For a leader's actor, which asks for an <see cref="IJob"/>.</summary>
+    /// <summary>For a singleton, which asks for an <see cref="IJob"/>.</summary>
     /// <param name="services">What else its constructor asks for.</param>
     public static TestJob<string, object> OfLeader(IServiceProvider? services = null) => Of("", services);
 }

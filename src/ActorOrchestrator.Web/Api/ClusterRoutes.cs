@@ -71,7 +71,7 @@ internal static class ClusterRoutes
                 : null;
         }
 
-        // A preview is never passed on: an older member does not know dryRun, and would do it.
+        // A preview needs nothing from the member.
         return dryRun is true ? NodeAnswer.Preview(command.Preview(target.Member))
             : subject.Own is { } own && (own.Name, subject.Root.Text) == (target.Member, target.Root)
                 ? await own.DoAsync(command, call.Http.Response, call.Aborted())

@@ -5,8 +5,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Activations;
 
-/// <summary>Runs the instances of one job or leader's actor, one after the other, and passes them its messages.
-/// </summary>
+/// <summary>Runs the instances of one job, one after the other, and passes them its messages.</summary>
 /// <remarks>An instance ends in steps: it is asked; after its timeout it is lost; a moment later it is stuck. It counts
 /// as running until its code has ended and its services are disposed of.</remarks>
 internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress address, IActivationOwner owner)
@@ -43,12 +42,6 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
 
     /// <summary>Whether an instance runs, and was not asked to end.</summary>
     public bool IsRunning => State is ActivationState.Running && Instance!.IsHeld;
-
-    /// <summary>While it is set, new messages stay with their senders, so that they cannot overtake a backlog.
-    /// </summary>
-    public bool AwaitsBacklog { get; set; }
-
-    public bool TakesMessages => IsRunning && !AwaitsBacklog;
 
     /// <summary>Whether the last instance has said that the job is done.</summary>
     public bool HasFinished { get; set; }
@@ -326,7 +319,7 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
     private void OnEnded(Exception? thrown, FailureResponse ofSupervisor)
     {
         JobInstance instance = Instance!;
-        var end = new InstanceEnd(kind, address, thrown)
+        var end = new InstanceEnd(kind, thrown)
         {
             WasHeld = instance.IsHeld,
             WasAskedToStop = instance.WasAskedToStop,

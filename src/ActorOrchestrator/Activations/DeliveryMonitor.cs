@@ -12,7 +12,7 @@ internal sealed class DeliveryMonitor(LoopContext loop, Activation activation)
     private JobMessage? _queued;
     private bool _hasTimer;
 
-    public bool CanOffer => activation.TakesMessages && (activation.Kind.IsActor || activation.Instance!.IsReceiving);
+    public bool CanOffer => activation.IsRunning && (activation.Kind.IsActor || activation.Instance!.IsReceiving);
 
     public bool HasPending => _ticket is { IsPending: true };
 

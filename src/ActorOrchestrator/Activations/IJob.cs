@@ -1,10 +1,10 @@
 namespace ActorOrchestrator;
 
-/// <summary>What one instance of a job, or of the leader's actor, knows of its right to run. Thread-safe.</summary>
+/// <summary>What one instance of a job knows of its right to run. Thread-safe.</summary>
 /// <remarks>Ask for it in the actor's constructor; the other parameters come from the container.</remarks>
 public interface IJob
 {
-    /// <summary>The id of the job, or the name of the leader's actor.</summary>
+    /// <summary>The id of the job, or the name of the singleton.</summary>
     string Id { get; }
 
     /// <summary>The member id of this process.</summary>

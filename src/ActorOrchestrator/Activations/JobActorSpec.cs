@@ -3,7 +3,7 @@ using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Activations;
 
-/// <summary>The actor of a job, or a leader's actor.</summary>
+/// <summary>The actor of a job.</summary>
 /// <param name="Kind">Has its type or its Props, and its options.</param>
 /// <param name="Job">Makes its job. It runs users' codecs, so it is not called by a loop.</param>
 /// <param name="Mailbox">Has the messages that it is offered.</param>

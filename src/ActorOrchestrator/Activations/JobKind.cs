@@ -4,7 +4,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Activations;
 
-/// <summary>A kind of jobs that was added, or a leader's actor.</summary>
+/// <summary>A kind of jobs that was added.</summary>
 /// <param name="Name">Unique in the orchestrator.</param>
 /// <param name="Options">For jobs, a <see cref="JobOptions{TValue}"/>.</param>
 /// <param name="Bind">Decodes value and checkpoint, and gives the job that users see. It runs users' codecs.</param>

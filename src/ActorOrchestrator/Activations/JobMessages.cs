@@ -1,8 +1,8 @@
 namespace ActorOrchestrator;
 
-/// <summary>Asks the actor of a job, or the leader's actor, to finish, save, and stop itself. The next owner starts
+/// <summary>Asks the actor of a job to finish, save, and stop itself. The next owner starts
 /// after that. An actor that does not handle it is stopped.</summary>
-/// <remarks>No message from <see cref="IJobs{TValue}"/> or the leader's proxy comes after it.</remarks>
+/// <remarks>No message from <see cref="IJobs{TValue}"/> or a singleton's proxy comes after it.</remarks>
 /// <example><code>
 /// ReceiveAsync&lt;StopJob&gt;(async _ => { await job.SaveAsync(at); Context.Stop(Self); });
 /// </code></example>

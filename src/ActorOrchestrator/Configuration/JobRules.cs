@@ -6,14 +6,14 @@ using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Configuration;
 
-/// <summary>What must hold of jobs, the leader's actors and their messages. Pure.</summary>
+/// <summary>What must hold of jobs and their messages. Pure.</summary>
 internal static class JobRules
 {
     private const int MaxNameLength = 64;
 
     public static IEnumerable<OptionFault> FaultsOf(OrchestratorOptions options, string name)
     {
-        foreach (JobKind kind in options.Jobs.Concat(options.LeaderActors))
+        foreach (JobKind kind in options.Jobs)
         {
             foreach (string fault in FaultsOf(kind).Concat(FaultsOfInbox(kind.Options)).Concat(kind.Faults))
             {
@@ -35,10 +35,10 @@ internal static class JobRules
             }
         }
 
-        IEnumerable<JobKind> singletons = options.LeaderActors.Concat(options.Jobs.Where(kind => kind.IsSingleton));
+        IEnumerable<JobKind> singletons = options.Jobs.Where(kind => kind.IsSingleton);
         IEnumerable<string> twice =
         [
-            .. OptionRules.Twice(options.Jobs.Concat(options.LeaderActors).Select(kind => kind.Name))
+            .. OptionRules.Twice(options.Jobs.Select(kind => kind.Name))
                 .Select(same => $"Several kinds of jobs or singleton actors are called {same}. Rename all but one."),
             .. OptionRules.Twice(singletons.Select(kind => kind.Actor!.FullName!))
                 .Select(same => $"{same} is added twice as a singleton. Its proxy could lead only to one."),

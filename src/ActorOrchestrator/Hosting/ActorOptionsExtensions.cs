@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys.Json;
@@ -9,7 +8,7 @@ using Akka.Hosting;
 
 namespace ActorOrchestrator;
 
-/// <summary>Adds the application's own actors to an orchestrator: jobs, a leader's actor, an actor as a reactor.
+/// <summary>Adds the application's own actors to an orchestrator: jobs, singletons, an actor as a reactor.
 /// </summary>
 /// <remarks>Values, checkpoints and messages are JSON unless a codec is given. One that does not come back as it was
 /// written, as with a private setter, is refused.</remarks>
@@ -129,28 +128,7 @@ public static class ActorOptionsExtensions
         return Add(options, KindOf(kind, configure) with { Method = job => run((IJob<TValue>)job) });
     }
 
-    /// <summary>Adds an actor that runs where the leader is. On every process, <see cref="IRequiredActor{TActor}"/> is
-    /// a proxy that passes messages on to it, and its first reply to each back.</summary>
-    /// <remarks>
-    /// <para>Its constructor can ask for an <see cref="IJob"/>, and for services. Before the leadership is given up it
-    /// gets <see cref="StopJob"/>, and has <see cref="AdvancedOrchestratorOptions.ResignDrain"/> to end. If it throws
-    /// or stops earlier, it is restarted. For options, labels or a checkpoint, use <c>AddSingleton</c>.</para>
-    /// <para>If a message is not delivered, or may have been lost on its way, its sender gets a
-    /// <see cref="Status.Failure"/> with a <see cref="JobException"/>, which an <c>Ask</c> throws.</para>
-    /// </remarks>
-    /// <param name="options">Of the orchestrator.</param>
-    /// <param name="name">Letters, digits and hyphens; the same in every process.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static OrchestratorOptions AddLeaderActor<TActor>(this OrchestratorOptions options, string name)
-        where TActor : ActorBase
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(name);
-        options.LeaderActors.Add(new JobKind(name, new JobOptions(), static job => job) { Actor = typeof(TActor) });
-        return options;
-    }
-
-    /// <summary>Lets messages or replies of exactly this type go to jobs and to the leader's actor, and come back.
+    /// <summary>Lets messages or replies of exactly this type go to jobs and singletons, and come back.
     /// Others are refused, also within one process.</summary>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="name">Identifies the type between processes; null for its name without the namespace.</param>

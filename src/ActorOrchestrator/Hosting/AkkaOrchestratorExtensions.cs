@@ -64,7 +64,7 @@ public static class AkkaOrchestratorExtensions
         }
     }
 
-    /// <summary>Starts an orchestrator with the actor system, for jobs, a leader's actor or any reactors.</summary>
+    /// <summary>Starts an orchestrator with the actor system, for jobs, singletons or any reactors.</summary>
     /// <remarks>It has the health checks and the sources of options that the other overloads name.
     /// <see cref="AddOrchestrators"/> puts it and its <see cref="IJobs{TValue}"/> into the container.</remarks>
     /// <param name="builder">The builder of the actor system.</param>

@@ -229,29 +229,18 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         JobRefs refs = Sender.Refs = new JobRefs(
             system,
             Setting, (to, message, onOutcome, onReply) => Sender.Send(to, message, onOutcome, onReply, default));
-        foreach (JobKind leader in Setting.Options.LeaderActors)
-        {
-            var address = JobAddress.OfLeaderActor(leader.Name);
-            Register(leader, refs.Of(address));
-            system.ActorOf(LeaderProxyActor.Props(refs.Of(address)), $"ao-{Name}.{leader.Name}");
-        }
-
         foreach (JobKind singleton in Setting.Options.Jobs.Where(kind => kind.IsSingleton))
         {
-            Register(singleton, refs.Of(JobAddress.Of(singleton.Name, singleton.Name)));
+            IActorRef proxy = refs.Of(JobAddress.Of(singleton.Name, singleton.Name));
+            if (!ActorRegistry.For(system).TryRegister(singleton.Actor!, proxy))
+            {
+                throw new InvalidOperationException(
+                    $"AO-CFG-0005  Akka's registry has a {singleton.Actor!.Name} already, so IRequiredActor could not "
+                    + $"lead to the singleton \"{singleton.Name}\". Do not start or register that actor yourself.");
+            }
         }
 
         _ = DeclaredJobs.PutAsync(Setting, EntityKind.FindConflictAsync, _systemEnded);
-
-        void Register(JobKind kind, IActorRef proxy)
-        {
-            if (!ActorRegistry.For(system).TryRegister(kind.Actor!, proxy))
-            {
-                throw new InvalidOperationException(
-                    $"AO-CFG-0005  Akka's registry has a {kind.Actor!.Name} already, so IRequiredActor could not lead "
-                    + $"to the singleton \"{kind.Name}\". Do not start or register that actor yourself.");
-            }
-        }
     }
 
     // The exception of every request without an answer, so that callers need to know only one.

@@ -4,7 +4,7 @@ using ActorOrchestrator.Reactors;
 
 namespace ActorOrchestrator.Jobs;
 
-/// <summary>What an orchestrator with jobs or a leader's actor has without being told: a root, and the reactor that
+/// <summary>What an orchestrator with jobs has without being told: a root, and the reactor that
 /// places jobs, by which it also stands in the election.</summary>
 internal static class JobDefaults
 {

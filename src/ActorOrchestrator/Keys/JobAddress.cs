@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace ActorOrchestrator.Keys;
 
-/// <summary>Identifies a job or a leader actor. Only this type knows how its text is composed.</summary>
+/// <summary>Identifies a job. Only this type knows how its text is composed.</summary>
 [JsonConverter(typeof(Converter))]
 internal readonly record struct JobAddress
 {
@@ -19,8 +19,7 @@ internal readonly record struct JobAddress
     /// <summary>The receiver of a reply, which goes to a session.</summary>
     public static JobAddress None { get; } = new("");
 
-    /// <summary>As it appears in keys, messages and logs: the kind, a slash and the escaped id of a job, or the name of
-    /// a leader actor.</summary>
+    /// <summary>As it appears in keys, messages and logs: the kind, a slash and the escaped id.</summary>
     public string Path { get; }
 
     public bool IsJob => KindLength >= 0;
@@ -28,10 +27,8 @@ internal readonly record struct JobAddress
     /// <summary>See <see cref="OfEntities"/>.</summary>
     public bool IsEntities => Path.EndsWith(AllEntities, StringComparison.Ordinal);
 
-    /// <summary>The kind of a job, or the name of a leader actor.</summary>
     public string Kind => IsJob ? Path[..KindLength] : Path;
 
-    /// <summary>The id of a job, or the name of a leader actor.</summary>
     public string Id
     {
         get
@@ -56,8 +53,6 @@ internal readonly record struct JobAddress
 
     /// <summary>The inbox that all entities of a kind share.</summary>
     public static JobAddress OfEntities(string kind) => new(kind + AllEntities);
-
-    public static JobAddress OfLeaderActor(string name) => new(name);
 
     /// <summary>Takes a <see cref="Path"/> from a key or a stored message.</summary>
     public static JobAddress FromPath(string path) => new(path);

@@ -12,7 +12,7 @@ namespace ActorOrchestrator;
 /// <para>An id is a record struct whose <c>ToString</c> is <see cref="KeyPath.Join"/> of its names.</para>
 /// </remarks>
 /// <typeparam name="TSelf">The id itself.</typeparam>
-public interface IKeyPath<TSelf> : ISpanParsable<TSelf>
+internal interface IKeyPath<TSelf> : ISpanParsable<TSelf>
     where TSelf : struct, IKeyPath<TSelf>
 {
     /// <summary>How many names it has.</summary>
@@ -45,7 +45,7 @@ public interface IKeyPath<TSelf> : ISpanParsable<TSelf>
 }
 
 /// <summary>Writes and reads the names of an <see cref="IKeyPath{TSelf}"/>.</summary>
-public static class KeyPath
+internal static class KeyPath
 {
     /// <summary>Joins the names with slashes.</summary>
     public static string Join(params ReadOnlySpan<string> names)

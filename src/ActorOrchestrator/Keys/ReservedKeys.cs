@@ -46,6 +46,9 @@ internal sealed class ReservedKeys
     /// <summary>The schema versions that sessions have declared, each under its lease.</summary>
     public KeyPrefix Declarations => KeyPrefix.Own(Root + "schema");
 
+    /// <summary>The newest release of this library that has written below the prefix.</summary>
+    public EtcdKey Release => EtcdKey.Of(Root + "release");
+
     public EtcdKey Migration => EtcdKey.Of(Root + "migration");
 
     /// <summary>E17: the token of the last leader that has resigned.</summary>

@@ -6,7 +6,7 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Messaging;
 
-/// <summary>Makes the actor references of one orchestrator's jobs and leader actors, or of one kind of entities.
+/// <summary>Makes the actor references of one orchestrator's jobs, or of one kind of entities.
 /// Thread-safe.</summary>
 /// <remarks>A reference is not an actor, so it needs no cleanup. All of them are children of this one, which Akka can
 /// resolve, so they can be sent to other nodes over Akka.Remote.</remarks>

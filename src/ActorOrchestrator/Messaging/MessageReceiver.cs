@@ -57,7 +57,7 @@ internal sealed class MessageReceiver(LoopContext loop, ActivationTable activati
             return (Verdict.Taken, OnReply);
         }
 
-        if (activations.Running.GetValueOrDefault(envelope.To) is not { TakesMessages: true } activation)
+        if (activations.Running.GetValueOrDefault(envelope.To) is not { IsRunning: true } activation)
         {
             return (Verdict.NotHere, null);
         }

@@ -6,7 +6,7 @@ using static ActorOrchestrator.Messaging.MessagingProtocol;
 
 namespace ActorOrchestrator.Messaging;
 
-/// <summary>Takes messages to jobs and to the leader's actors, wherever they run, and replies back.</summary>
+/// <summary>Takes messages to jobs, wherever they run, and replies back.</summary>
 /// <remarks>
 /// Each receiver has a queue, of which at most one stretch is on its way. What comes back untaken goes to the front
 /// again, and the owner is looked up anew. So messages keep their order through a move, and none is sent again that may
@@ -176,7 +176,7 @@ internal sealed class MessageRouter(
         }
 
         route.IsBusy = true;
-        long? owner = route.ReplyTo ?? (route.Address.IsJob ? route.Owner : loop.Setting.Board.Leader?.Token.LeaseId);
+        long? owner = route.ReplyTo ?? route.Owner;
         if (isFullHere)
         {
             WaitForRoom(route, activations.Running[route.Address].Mailbox);
@@ -185,11 +185,11 @@ internal sealed class MessageRouter(
         {
             Retry(route, "this process has no session with etcd");
         }
-        else if (owner is null && route.Address.IsJob)
+        else if (owner is not { } lease)
         {
             _unknown.Enqueue(route);
         }
-        else if (owner is not { } lease || lease == owners.LocalLease)
+        else if (lease == owners.LocalLease)
         {
             Retry(route, "it is not running");
         }

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Messaging;
 /// <summary>What senders tell the loop that routes their messages.</summary>
 internal static class MessagingProtocol
 {
-    /// <summary>A message for a job or a leader's actor.</summary>
+    /// <summary>A message for a job.</summary>
     /// <param name="Envelope">Where it goes, and what it is.</param>
     /// <param name="OnOutcome">Called once: with null when it was delivered.</param>
     /// <param name="OnReply">Called at most once, with the reply or a <see cref="JobException"/>; null if no reply is

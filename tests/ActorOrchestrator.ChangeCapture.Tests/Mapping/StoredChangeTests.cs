@@ -26,14 +26,6 @@ public sealed class StoredChangeTests
     }
 
     [Fact]
-    public void Release_0_4_0_refuses_the_columns_instead_of_reading_an_empty_row()
-    {
-        byte[] stored = Store<Renamed>(Insert(new { Id = 1, Amount = 250 }));
-
-        Assert.ThrowsAny<Exception>(() => new CheckedJson<Change<Renamed>>(JsonRole.Report).Read(stored));
-    }
-
-    [Fact]
     public void Members_that_JSON_cannot_carry_arrive()
     {
         byte[] stored = Store<Hidden>(Insert(new { Tenant = 7, Address = "10.0.0.1" }));

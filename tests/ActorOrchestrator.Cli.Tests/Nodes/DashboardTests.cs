@@ -53,7 +53,7 @@ public sealed class DashboardTests : IAsyncLifetime
             await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict"),
             await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict", ("Origin", node.Address)),
             await StatusAsync(
-                HttpMethod.Put, $"{node.Address}/api/v1/keys/value?key={WorkAssignment.WorkKeys.Prefix}a"),
+                HttpMethod.Put, $"{node.Address}/api/v1/keys/value?key={CounterJobs.Root}a"),
         ];
 
         Assert.Equal(answers, string.Join(' ', found));
@@ -75,7 +75,7 @@ public sealed class DashboardTests : IAsyncLifetime
     {
         await using NodeHost node = await StartAsync(new());
         await using var etcd = new EtcdClient(Client, _etcd.OpenTransport());
-        var setting = new DashboardSetting(WorkAssignment.WorkKeys.Prefix)
+        var setting = new DashboardSetting(CounterJobs.Root)
         {
             Listen = new IPEndPoint(IPAddress.Loopback, 0),
             AllowsCommands = true,
@@ -311,7 +311,7 @@ public sealed class DashboardTests : IAsyncLifetime
     }
 
     private Task<NodeHost> StartAsync(NodeSetting setting) => NodeHost.StartAsync(
-        setting with { Name = "n1", Work = NodeWork.Jobs }, _ => new EtcdClient(Client, _etcd.OpenTransport()),
+        setting with { Name = "n1", Work = NodeWork.Counters }, _ => new EtcdClient(Client, _etcd.OpenTransport()),
         Client.Time, default);
 
     private async Task<int> StatusAsync(HttpMethod method, string url, params (string Name, string Value)[] headers)

@@ -36,11 +36,12 @@ public sealed class RulesContract(SourceServers servers)
     }
 
     [Theory]
-    [InlineData(DuplicateRows.Replace, "1,1 2,2")]
-    [InlineData(DuplicateRows.Ignore, "1,9 2,2")]
+    [InlineData(true, "1,1 2,2")]
+    [InlineData(false, "1,9 2,2")]
     public async Task A_row_of_the_copy_replaces_or_gives_way_but_one_of_the_log_collides(
-        DuplicateRows way, string expected)
+        bool replaces, string expected)
     {
+        DuplicateRows way = replaces ? DuplicateRows.Replace : DuplicateRows.Ignore;
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
         await MakeAsync(subtask, "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT t VALUES (1, 9), (3, 9)");
         subtask.Config = subtask.Config with { Settings = new SubtaskSettings { OnDuplicate = way } };

@@ -41,7 +41,7 @@ public sealed class ServerFileTests
             .Read(JsonSerializer.SerializeToUtf8Bytes(split, DmJson.Default.SubtaskConfig));
 
         (Upstream from, SubtaskSettings settings) = (read.From, read.Settings);
-        Assert.Equal((2, "mysql", "mysql", ""), (read.Form, read.Flavor, read.To.Kind, read.Start));
+        Assert.Equal((4, "mysql", "mysql", ""), (read.Form, read.Flavor, read.To.Kind, read.Start));
         Assert.Equal(("[::1]:3306", 4_000_000_000, true), (from.Server!.Address, from.ServerId, from.EnableGtid));
         Assert.Equal(("db3:4000", "7"), (read.To.Server!.Address, read.To.Server.Session["lock_wait_timeout"]));
         Assert.Equal(new BinlogMeta("b.000002", 5_000_000_000, "0-1-5"), settings.Meta);

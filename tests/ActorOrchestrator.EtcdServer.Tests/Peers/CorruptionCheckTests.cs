@@ -97,20 +97,6 @@ public sealed class CorruptionCheckTests
         });
 
     [Fact]
-    public void A_member_among_two_of_the_first_release_serves_without_a_comparison() =>
-        SimCluster.Run(async (cluster, leader, one, _) =>
-        {
-            await leader.Client.Kv.PutAsync("key", "value");
-            cluster.SpeaksAsFirstRelease = id => id != one.Id;
-            one.CutPower();
-
-            one.Server.Start();
-
-            Assert.NotNull(await one.Client.Kv.GetAsync("key"));
-            Assert.Empty(await CorruptAsync(one));
-        });
-
-    [Fact]
     public void Compactions_restarts_and_snapshots_make_no_member_differ() => Seeds.ForEach(10, seed =>
         new SimCluster(seed, snapshotCount: 20, checks: new(AtStart: true, Second / 10, Second / 5))
             .Play(async (cluster, leader, one, other) =>

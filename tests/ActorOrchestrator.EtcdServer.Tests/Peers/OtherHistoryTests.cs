@@ -105,7 +105,7 @@ public sealed class OtherHistoryTests
             cluster.Members.ForEach(member => member.CutPower());
             (one, other) = (cluster.StartWith(one), cluster.StartWith(other));
             SimMember leader = await cluster.SettleAsync();
-            cluster.SpeaksAsFirstRelease = id => id == old.Id;
+            cluster.HidesHistory = id => id == old.Id;
             old.Server.Start();
             await cluster.UntilAsync(() => leader.Core.Alarms.Excluded.Contains(old.Id));
 

@@ -13,7 +13,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// </summary>
 public sealed class PeerCodecTests
 {
-    private static readonly PeerFrame.Consensus WithoutTimeline = new(new Message(MessageKind.Append, 1, 2, 3)
+    private static readonly PeerFrame.Consensus Append = new(new Message(MessageKind.Append, 1, 2, 3)
     {
         LogTerm = 4,
         Index = 5,
@@ -29,7 +29,7 @@ public sealed class PeerCodecTests
 
     private static readonly (PeerFrame Frame, string Bytes)[] Known =
     [
-        (WithoutTimeline with { Latest = new TermSpan(1, 2, 3, 4), Spans = [new TermSpan(5, 6, 7, 8)] },
+        (Append with { Latest = new TermSpan(1, 2, 3, 4), Spans = [new TermSpan(5, 6, 7, 8)] },
             $"{MessageBytes} {N(1)} {N(2)} {N(3)} {N(4)} 01 {N(5)} {N(6)} {N(7)} {N(8)}"),
         (new PeerFrame.Call(1, new LeaseKeepAliveRequest { ID = 2 }), $"02 {N(1)} {N(0)} 02000000 0802"),
         (new PeerFrame.Answer(1, new MemberPromoteResponse(), null), $"03 {N(1)} {N(11)} 00000000"),
@@ -53,20 +53,9 @@ public sealed class PeerCodecTests
     });
 
     [Fact]
-    public void A_message_of_the_first_release_has_no_timeline()
-    {
-        byte[] bytes = Convert.FromHexString(MessageBytes.Replace(" ", "", StringComparison.Ordinal));
-
-        PeerFrame.Consensus read = Assert.IsType<PeerFrame.Consensus>(PeerCodec.Read(bytes));
-
-        Assert.Null(read.Latest);
-        Assert.Equal(BytesOf(WithoutTimeline), BytesOf(read));
-    }
-
-    [Fact]
     public void A_frame_of_an_unknown_kind_is_skipped_and_a_cut_one_is_refused()
     {
-        byte[] whole = BytesOf(WithoutTimeline);
+        byte[] whole = BytesOf(Append);
 
         Assert.Null(PeerCodec.Read([200, 1, 2, 3]));
         Assert.All(Enumerable.Range(0, whole.Length), length =>

@@ -46,8 +46,9 @@ internal sealed class SimCluster
     /// <summary>Sees every frame that leaves, and says whether it is lost.</summary>
     public Func<ulong, ulong, PeerFrame, bool> Drops { get; set; } = (_, _, _) => false;
 
-    /// <summary>Which members send and get only what the peer protocol of 0.2.0 has.</summary>
-    public Func<ulong, bool> SpeaksAsFirstRelease { get; set; } = _ => false;
+    /// <summary>Which members exchange neither timelines nor digests, so that only Raft can notice another history.
+    /// </summary>
+    public Func<ulong, bool> HidesHistory { get; set; } = _ => false;
 
     /// <summary>The member that leads in the newest term; null for none.</summary>
     public SimMember? Leader => Members.Where(member => member.Runs && member.Core.Progress.Leader == member.Id)
@@ -138,7 +139,7 @@ internal sealed class SimCluster
             return;
         }
 
-        if (SpeaksAsFirstRelease(from) || SpeaksAsFirstRelease(to))
+        if (HidesHistory(from) || HidesHistory(to))
         {
             if (frame is PeerFrame.Diverged or PeerFrame.Digest)
             {

@@ -35,7 +35,7 @@ internal sealed class AoNode : IAsyncDisposable
     /// <inheritdoc cref="StartAsync(EtcdEndpoint, string, string[])"/>
     /// <param name="etcd">Its store, or a proxy in front of it.</param>
     /// <param name="name">Its name.</param>
-    /// <param name="environment">Variables of the process, such as ACTORORCHESTRATOR__WORK__SESSIONTTL.</param>
+    /// <param name="environment">Variables of the process, such as ACTORORCHESTRATOR__DEMO__SESSIONTTL.</param>
     /// <param name="options">More of <c>ao node</c>.</param>
     public static async Task<AoNode> StartAsync(
         EtcdAddress etcd, string name, IReadOnlyDictionary<string, string> environment, params string[] options)

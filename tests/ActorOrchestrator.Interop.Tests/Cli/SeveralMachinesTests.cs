@@ -15,13 +15,13 @@ public sealed class SeveralMachinesTests
     public async Task A_drain_does_not_hit_the_member_that_answers_at_the_address_of_another()
     {
         await using ServerProcess server = await ServerProcess.StartAsync();
-        await using AoNode a = await AoNode.StartAsync(server.Endpoint, "a", "--with", "work", "--log-format", "json");
+        await using AoNode a = await AoNode.StartAsync(server.Endpoint, "a", "--with", "jobs", "--log-format", "json");
         await using AoNode b =
-            await AoNode.StartAsync(server.Endpoint, "b", "--with", "work", "--advertise", a.Member.Address);
-        await b.Process.LineAsync(line => line.Contains("Ready at revision", StringComparison.Ordinal), "its session");
-        string logged = await a.Process.LineAsync(line => line.Contains("Ready at", StringComparison.Ordinal), "a log");
+            await AoNode.StartAsync(server.Endpoint, "b", "--with", "jobs", "--advertise", a.Member.Address);
+        await b.Process.LineAsync(line => line.Contains("joined", StringComparison.Ordinal), "its session");
+        string logged = await a.Process.LineAsync(line => line.Contains("joined", StringComparison.Ordinal), "a log");
 
-        (int exit, string said) = await RunAsync(server, "member", "drain", "b", "--yes", "--root", "/crew/");
+        (int exit, string said) = await RunAsync(server, "member", "drain", "b", "--yes", "--root", "/demo/");
 
         Assert.Contains("The member a answers at the address of b.", said, StringComparison.Ordinal);
         Assert.Equal(ExitCodes.Failed, exit);
@@ -72,7 +72,7 @@ public sealed class SeveralMachinesTests
     public async Task A_member_does_not_watch_its_working_folder()
     {
         await using ServerProcess server = await ServerProcess.StartAsync();
-        await using AoNode node = await AoNode.StartAsync(server.Endpoint, "a", "--with", "work");
+        await using AoNode node = await AoNode.StartAsync(server.Endpoint, "a", "--with", "jobs");
 
         IEnumerable<string?> open =
             new DirectoryInfo($"/proc/{node.Process.Id}/fd").GetFileSystemInfos().Select(file => file.LinkTarget);

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Cli;
-using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;
 
@@ -11,7 +10,7 @@ namespace ActorOrchestrator.Interop.Tests.Faults;
 /// </summary>
 [Collection(Lanes.Work)]
 [Trait(Tier.Name, Tier.Slow)]
-public sealed class OwnerFaultTests(ITestOutputHelper output)
+public sealed class OwnerFaultTests
 {
     [Fact]
     public async Task When_the_leader_is_killed_another_one_goes_on_and_no_step_is_lost_or_done_twice()
@@ -20,11 +19,9 @@ public sealed class OwnerFaultTests(ITestOutputHelper output)
         string old = await cluster.BeginAsync();
 
         await cluster[old].Process.KillAsync();
-        TimeSpan took = await cluster.AddJobsAsync();
+        await cluster.WorkAsync();
 
-        output.WriteLine($"Killed; the next leader has assigned jobs after {took}.");
         Assert.NotEqual(old, cluster.Journal.Owner);
-        await cluster.FinishAsync();
         Assert.Equal(0, cluster.Journal.Resignations);
         Assert.Equal(2, cluster.Journal.Assigners.Count);
     }
@@ -38,15 +35,14 @@ public sealed class OwnerFaultTests(ITestOutputHelper output)
 
         cluster[old].Process.Signal(Signals.Stop);
         cluster[old].Process.WaitUntilStopped();
-        await cluster.AddJobsAsync();
+        await cluster.WorkAsync();
         Assert.NotEqual(old, cluster.Journal.Owner);
         cluster[old].Process.Signal(Signals.Continue);
 
         await cluster.Journal.UntilAsync(
             () => cluster.Journal.Candidates == 3 && cluster.Journal.LeaseOf(old) is not 0 and var now && now != lease,
             $"{old} is back under another lease");
-        await cluster.AddJobsAsync();
-        await cluster.FinishAsync();
+        await cluster.WorkAsync();
         Assert.False((await cluster[old].StatusAsync()).IsLeader);
         Assert.Equal([old, cluster.Journal.Owner!], cluster.Journal.Assigners);
     }
@@ -56,18 +52,14 @@ public sealed class OwnerFaultTests(ITestOutputHelper output)
     {
         await using WorkCluster cluster = await WorkCluster.StartAsync("a", "b", "c");
         string old = await cluster.BeginAsync();
-        long since = RealTime.Clock.GetTimestamp();
 
         cluster[old].Process.Signal(Signals.Terminate);
         await cluster.Journal.UntilAsync(
             () => cluster.Journal.Owner is { } now && !now.Equals(old, StringComparison.Ordinal), "another one leads");
-        TimeSpan handed = RealTime.Clock.GetElapsedTime(since);
-        TimeSpan assigned = handed + await cluster.AddJobsAsync();
 
-        output.WriteLine($"Stopped; the key was gone after {handed}, jobs assigned after {assigned}.");
         await cluster[old].Process.EndAsync($"the end of {old}");
         Assert.Equal(ExitCodes.Done, cluster[old].Process.ExitCode);
-        await cluster.FinishAsync();
+        await cluster.WorkAsync();
         Assert.Equal(1, cluster.Journal.Resignations);
         Assert.Equal(2, cluster.Journal.Assigners.Count);
     }

@@ -20,14 +20,14 @@ public sealed class StoreFaultTests
         KillTheStoreAsync(ServerProcessOptions.ThreeEmbedded);
 
     [Fact]
-    public async Task When_the_leader_of_three_embedded_members_is_killed_the_work_is_finished_without_it()
+    public async Task When_the_leader_of_three_embedded_members_is_killed_the_work_continues_without_it()
     {
         await using WorkCluster cluster = await WorkCluster.StartAsync(ServerProcessOptions.ThreeEmbedded, "a", "b");
         ServerProcess leader = await cluster.Store.LeaderAsync();
         await cluster.BeginAsync();
 
         await leader.KillAsync();
-        await cluster.FinishAsync();
+        await cluster.WorkAsync();
 
         await leader.RestartAsync();
         await cluster.Store.AssertEqualAsync();
@@ -47,7 +47,7 @@ public sealed class StoreFaultTests
 
         Cut(proxy, isMute);
         await cluster["far"].UntilAsync(status => !status.IsLeader, "it knows that it leads no longer");
-        await cluster.AddJobsAsync();
+        await cluster.WorkAsync();
         Assert.NotEqual("far", cluster.Journal.Owner);
         Heal(proxy);
 
@@ -55,8 +55,7 @@ public sealed class StoreFaultTests
             () => cluster.Journal.Candidates == 3 && cluster.Journal.LeaseOf("far") is not 0 and var now
                 && now != lease,
             "it is back under another lease");
-        await cluster.AddJobsAsync();
-        await cluster.FinishAsync();
+        await cluster.WorkAsync();
         Assert.Equal(["far", cluster.Journal.Owner!], cluster.Journal.Assigners);
     }
 
@@ -73,8 +72,7 @@ public sealed class StoreFaultTests
         }
 
         await cluster.Store.RestartAsync();
-        await cluster.AddJobsAsync();
-        await cluster.FinishAsync();
+        await cluster.WorkAsync();
         await cluster.Journal.UntilAsync(() => cluster.Journal.Candidates == 3, $"all are back, after {old} led");
     }
 

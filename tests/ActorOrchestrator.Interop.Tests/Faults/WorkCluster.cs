@@ -1,21 +1,16 @@
 using ActorOrchestrator.Interop.Tests.Cli;
-using WorkAssignment;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;
 
 /// <summary>Members as processes that share jobs on one etcd, and the journal of what they have done.</summary>
 internal sealed class WorkCluster : IAsyncDisposable
 {
-    private const int JobsAtOnce = 9;
-    private const int StepsOfJob = 30;
-
     // The tests wait for its end, and count who leads: a busy machine must not end one by itself.
     private static readonly IReadOnlyDictionary<string, string> ShortSession =
-        ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__WORK__SESSIONTTL", "5s");
+        ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__DEMO__SESSIONTTL", "5s");
 
     private readonly EtcdClient _etcd;
     private readonly List<AoNode> _nodes = [];
-    private int _batches;
 
     private WorkCluster(ServerCluster store, EtcdClient etcd, WorkJournal journal) =>
         (Store, _etcd, Journal) = (store, etcd, journal);
@@ -45,37 +40,24 @@ internal sealed class WorkCluster : IAsyncDisposable
     public async Task AddNodesAsync(EtcdAddress etcd, params string[] names)
     {
         _nodes.AddRange(await Task.WhenAll(names.Select(
-            name => AoNode.StartAsync(etcd, name, ShortSession, "--with", "work", "--pace", "100ms"))));
+            name => AoNode.StartAsync(etcd, name, ShortSession, "--with", "jobs"))));
         await Journal.UntilAsync(() => Journal.Candidates == _nodes.Count, "all stand in the election");
     }
 
-    /// <summary>Adds jobs, and waits until they were given to members: somebody leads.</summary>
-    /// <returns>How long that took.</returns>
-    public async Task<TimeSpan> AddJobsAsync()
-    {
-        long since = RealTime.Clock.GetTimestamp();
-        string batch = $"{(char)('a' + _batches++)}";
-        string[] jobs = [.. Enumerable.Range(0, JobsAtOnce).Select(job => batch + job)];
-        await JobFile.LoadAsync(_etcd, jobs.ToDictionary(job => job, _ => (long)StepsOfJob, StringComparer.Ordinal));
-        await Journal.UntilAsync(() => jobs.All(Journal.IsAssigned), $"the jobs {batch} were given to somebody");
-        return RealTime.Clock.GetElapsedTime(since);
-    }
-
-    /// <summary>Adds jobs, and waits until members are in the middle of them.</summary>
+    /// <summary>Waits until the jobs are spread over all members, and each of them works.</summary>
     /// <returns>Who leads.</returns>
     public async Task<string> BeginAsync()
     {
-        await AddJobsAsync();
-        await Journal.UntilAsync(() => Journal.StepsDone > JobsAtOnce, "some steps are done");
+        await Journal.UntilAsync(() => Journal.Holders == _nodes.Count, "each member has jobs");
+        await WorkAsync();
         return Journal.Owner!;
     }
 
-    /// <summary>Waits until all jobs are done. The journal proves that each step was done once.</summary>
-    public async Task FinishAsync()
+    /// <summary>Waits until each job has done another step. The journal proves that each step was done once.</summary>
+    public async Task WorkAsync()
     {
-        await Journal.UntilAsync(() => Journal.IsDone, "all jobs are done");
-        await Journal.ReadAllAsync();
-        Assert.True(Journal.IsDone);
+        long now = await Journal.ReadAllAsync();
+        await Journal.UntilAsync(() => Journal.HaveAllSavedAfter(now), "each job has done another step");
     }
 
     public async ValueTask DisposeAsync()

@@ -1,6 +1,6 @@
 using System.Globalization;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Etcd.Tests.Contract;
-using WorkAssignment;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;
 
@@ -9,18 +9,22 @@ namespace ActorOrchestrator.Interop.Tests.Faults;
 /// job.</summary>
 internal sealed class WorkJournal : IAsyncDisposable
 {
-    private const string Own = "/crew/__ao__/";
+    private const string Root = "/demo/";
+    private const string Own = Root + "__ao__/";
     private const string Owners = Own + "owner/";
     private const string Members = Own + "member/";
-    private const string Markers = Own + "commit/";
     private const string ResignedOwner = Own + "resigned";
-    private const string End = "/crew/end";
+    private const string Assignments = Own + "jobs/plan/assign/";
+    private const string PlacerMarkers = Own + "jobs/plan/__ao__/commit/";
+    private const string Claims = Own + "jobs/plan/claim/";
+    private const string Checkpoints = Own + "jobs/checkpoint/";
+    private const string SessionMarkers = Own + "jobs/commit/";
+    private const string End = Root + "end";
 
     private readonly IEtcdClient _etcd;
     private readonly WatchReader _watch;
-    private readonly Dictionary<string, long> _steps = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, long> _done = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> _assigned = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (long Step, long Revision)> _saves = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _claimLeases = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _leases = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, long> _queue = [];
     private long _ended;
@@ -39,20 +43,17 @@ internal sealed class WorkJournal : IAsyncDisposable
     /// <summary>How many leaders have given their place back, instead of losing it with their lease.</summary>
     public int Resignations { get; private set; }
 
-    /// <summary>Steps that are done, of all jobs.</summary>
-    public long StepsDone => _done.Values.Sum();
+    /// <summary>How many sessions hold a job.</summary>
+    public int Holders => _claimLeases.Values.Where(lease => lease != 0).Distinct().Count();
 
-    /// <summary>Whether every job has all its steps.</summary>
-    public bool IsDone => _steps.All(job => _done.GetValueOrDefault(job.Key) == job.Value);
-
-    public static async Task<WorkJournal> OpenAsync(IEtcdClient etcd) => new(
-        etcd, await WatchReader.OpenAsync(etcd, new(KeyRange.Prefix($"{WorkKeys.Prefix}")) { StartRevision = 1 }));
+    public static async Task<WorkJournal> OpenAsync(IEtcdClient etcd) =>
+        new(etcd, await WatchReader.OpenAsync(etcd, new(KeyRange.Prefix(Root)) { StartRevision = 1 }));
 
     /// <summary>The lease under which a member is registered; 0 if it is not.</summary>
     public long LeaseOf(string member) => _leases.GetValueOrDefault(member);
 
-    /// <summary>Whether a job was given to somebody.</summary>
-    public bool IsAssigned(string job) => _assigned.ContainsKey(job);
+    public bool HaveAllSavedAfter(long revision) =>
+        _saves.Values.Count(save => save.Revision > revision) == CounterJobs.Count;
 
     /// <summary>Reads on until something is as wanted.</summary>
     public async Task UntilAsync(Func<bool> wanted, string what)
@@ -69,36 +70,38 @@ internal sealed class WorkJournal : IAsyncDisposable
     }
 
     /// <summary>Reads everything that has been written up to now.</summary>
-    public async Task ReadAllAsync()
+    /// <returns>The revision up to which it has read.</returns>
+    public async Task<long> ReadAllAsync()
     {
         long last = (await _etcd.Kv.PutAsync(End, "")).Header.Revision;
         await UntilAsync(() => _ended >= last, "the end of the history");
+        return last;
     }
 
     public ValueTask DisposeAsync() => _watch.DisposeAsync();
 
     public override string ToString() =>
-        $"{StepsDone} of {_steps.Values.Sum()} steps are done, {Owner ?? "nobody"} leads, candidates: {Candidates}, "
+        $"{_saves.Values.Sum(save => save.Step)} steps are done, {Owner ?? "nobody"} leads, candidates: {Candidates}, "
         + $"members: {string.Join(' ', _leases.Where(member => member.Value != 0).Select(member => member.Key))}";
 
     private void Apply(long revision, Event[] changes)
     {
-        KeyValue? marker = changes.Select(change => change.Kv).FirstOrDefault(kv => Is(kv, Markers));
-        string writer = marker?.Key.ToText()[Markers.Length..] ?? "";
+        KeyValue[] puts = [.. changes.Where(one => one.Type is Event.Types.EventType.Put).Select(one => one.Kv)];
 
         // All of it against what was there before: that is what the transaction has compared.
-        foreach (KeyValue kv in changes.Where(one => one.Type is Event.Types.EventType.Put).Select(one => one.Kv))
+        foreach (KeyValue kv in puts)
         {
-            if (WorkKeys.Assignments.TryParse(new EtcdKey(kv.Key), out _))
+            if (Is(kv, Assignments))
             {
-                Assert.True(_queue.Count > 0, $"{writer} assigned at {revision}, and nobody led.");
-                Assert.Equal(($"{Owner}/Assigner", _queue.First().Value), (writer, marker?.Lease ?? 0));
+                KeyValue marker = puts.Single(put => Is(put, PlacerMarkers));
+                Assert.True(_queue.Count > 0, $"{marker.Key.ToText()} assigned at {revision}, and nobody led.");
+                Assert.Equal(_queue.First().Value, marker.Lease);
             }
-            else if (WorkKeys.Progress.TryParse(new EtcdKey(kv.Key), out string? job))
+            else if (Is(kv, Checkpoints))
             {
-                string member = _assigned[job];
-                Assert.Equal(($"{member}/Worker", LeaseOf(member)), (writer, marker?.Lease ?? 0));
-                Assert.Equal(_done.GetValueOrDefault(job) + 1, Number(kv));
+                string job = kv.Key.ToText()[Checkpoints.Length..];
+                Assert.Equal(_claimLeases[job], puts.Single(put => Is(put, SessionMarkers)).Lease);
+                Assert.Equal(_saves.GetValueOrDefault(job).Step + 1, Number(kv));
             }
         }
 
@@ -110,7 +113,6 @@ internal sealed class WorkJournal : IAsyncDisposable
 
     private void Keep(KeyValue kv, bool isDeleted)
     {
-        var key = new EtcdKey(kv.Key);
         if (Is(kv, Owners))
         {
             long lease = long.Parse(
@@ -129,17 +131,16 @@ internal sealed class WorkJournal : IAsyncDisposable
         {
             _leases[kv.Key.ToText()[Members.Length..]] = kv.Lease;
         }
-        else if (WorkKeys.Jobs.TryParse(key, out string? job))
+        else if (Is(kv, Claims))
         {
-            _steps[job] = Number(kv);
+            _claimLeases[kv.Key.ToText()[Claims.Length..]] = kv.Lease;
         }
-        else if (WorkKeys.Progress.TryParse(key, out job))
+        else if (Is(kv, Checkpoints))
         {
-            _done[job] = Number(kv);
+            _saves[kv.Key.ToText()[Checkpoints.Length..]] = (Number(kv), kv.ModRevision);
         }
-        else if (WorkKeys.Assignments.TryParse(key, out job))
+        else if (Is(kv, Assignments) && !isDeleted)
         {
-            _assigned[job] = kv.Value.ToText();
             if (Assigners is [] || !Assigners[^1].Equals(Owner, StringComparison.Ordinal))
             {
                 Assigners.Add(Owner!);

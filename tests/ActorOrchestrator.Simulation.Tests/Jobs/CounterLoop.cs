@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
 
-/// <summary>Stands in for the actor of a job or of the leader: it counts, saves now and then without waiting, and
+/// <summary>Stands in for the actor of a job or of a singleton: it counts, saves now and then without waiting, and
 /// answers each number that it is sent.</summary>
 internal sealed class CounterLoop(ICarrier carrier, IJob job, JobLaws laws, Action<IJob, long> onNumber) : Loop
 {

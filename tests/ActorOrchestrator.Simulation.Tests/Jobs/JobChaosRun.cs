@@ -4,7 +4,7 @@ using ActorOrchestrator.Testing.Model;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
 
-/// <summary>Jobs and a leader's actor that count and get messages, while everything goes wrong that a seed thinks of;
+/// <summary>Jobs and a singleton that count and get messages, while everything goes wrong that a seed thinks of;
 /// then calm, and all must be in order.</summary>
 internal sealed class JobChaosRun
 {
@@ -63,7 +63,7 @@ internal sealed class JobChaosRun
     private void Add()
     {
         var options = new OrchestratorOptions { ClaimsPerLease = _etcd.Options.Seed % 2 == 0 ? 1 : null };
-        options.AddJobs<CounterLoop.Actor, long, long>("count").AddLeaderActor<CounterLoop.Actor>("leader")
+        options.AddJobs<CounterLoop.Actor, long, long>("count").AddSingleton<CounterLoop.Actor>("one")
             .AddMessage(codec: Codec.Int64);
         _etcd.Time.Inside(() =>
         {
@@ -209,7 +209,7 @@ internal sealed class JobChaosRun
         }
 
         Step(TimeSpan.FromMinutes(1));
-        Laws.Hold(Laws.Running.ToArray() is [{ Id: "leader" }], "J5 not exactly the leader's actor is left");
+        Laws.Hold(Laws.Running.ToArray() is [{ Id: "one" }], "J5 not exactly the singleton is left");
         RangeResponse left = _etcd.Time.Run(
             () => Live[0].Etcd.Kv.RangeAsync(Op.Get(KeyRange.EntireStore).RequestRange).AsTask());
         string? stray = left.Kvs.Select(kv => kv.Key.ToStringUtf8()).FirstOrDefault(

@@ -1,7 +1,7 @@
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
 
 /// <summary>
-/// Goal: no fault makes jobs, the leader's actor or their messages break a law, and all run again when faults end.
+/// Goal: no fault makes jobs, the singleton or their messages break a law, and all run again when faults end.
 /// Method: each seed is a cluster, a plan of faults and an order of things, in virtual time.
 /// </summary>
 public sealed class JobChaosTests

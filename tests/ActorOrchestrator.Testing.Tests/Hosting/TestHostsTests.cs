@@ -165,7 +165,7 @@ public sealed class TestHostsTests
     private static IJobs<string> Jobs(TestHost host) => host.Services.GetRequiredService<IJobs<string>>();
 
     private static void AddCounters(OrchestratorOptions options) => options
-        .AddJobs<Counter, string, long>("counters").AddLeaderActor<Echo>("echo")
+        .AddJobs<Counter, string, long>("counters").AddSingleton<Echo>("echo")
         .AddMessage<string>().AddMessage<long>();
 
     // The only job stays where it is: no move would make the hosts more even.

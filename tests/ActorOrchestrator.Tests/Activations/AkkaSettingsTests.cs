@@ -38,17 +38,14 @@ public sealed class AkkaSettingsTests
         }
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Singleton_actors_and_test_jobs_run_where_Akka_serializes_all_Props(bool isLeaderActor)
+    [Fact]
+    public async Task Singleton_actors_and_test_jobs_run_where_Akka_serializes_all_Props()
     {
         using IHost host = Hosts.Build(services =>
         {
             services.AddEmbeddedEtcd();
             services.AddAkka("app", akka => akka.AddHocon("akka.actor.serialize-creators = on", HoconAddMode.Prepend));
-            services.AddActorOrchestrator("app", o =>
-                (isLeaderActor ? o.AddLeaderActor<Stasher>("one") : o.AddSingleton<Stasher>("one"))
+            services.AddActorOrchestrator("app", o => o.AddSingleton<Stasher>("one")
                 .UseEmbeddedEtcd().AddMessage<Add>().AddMessage<int>());
         });
         await RealTime.Expect(host.StartAsync(), "the host starts");

@@ -222,7 +222,7 @@ public sealed class JobActorTests
         using IHost host = Hosts.Build(services => services.AddActorOrchestrator("app", o => o.UseEtcd(Hosts.Nowhere())
             .AddReactor<Teller>(Hosts.Prefix)
             .AddJobs<Idle, string>("a/b", jobs => (jobs.Capacity, jobs.StopTimeout) = (-1, TimeSpan.Zero))
-            .AddJobs<Idle, string>("twice").AddLeaderActor<Idle>("twice").AddMessage<Add>().AddMessage<Sum>("Add")));
+            .AddJobs<Idle, string>("twice").AddSingleton<Idle>("twice").AddMessage<Add>().AddMessage<Sum>("Add")));
 
         string told = (await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync())).Message;
 

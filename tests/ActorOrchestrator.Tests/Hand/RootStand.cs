@@ -85,6 +85,12 @@ internal sealed class RootStand
     public void StoreVersion(string version) =>
         _etcd.Foreign(new Testing.Model.Faults.ForeignWrite($"{Setting.Reserved.SchemaVersion}", version));
 
+    public string? Release =>
+        _etcd.Time.Run(() => Setting.Etcd.Kv.GetAsync($"{Setting.Reserved.Release}").AsTask())?.Value.ToStringUtf8();
+
+    public void StoreRelease(string record) =>
+        _etcd.Foreign(new Testing.Model.Faults.ForeignWrite($"{Setting.Reserved.Release}", record));
+
     /// <summary>Registers, and wins the election.</summary>
     public Leading Lead()
     {

@@ -58,27 +58,6 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task The_next_leader_gets_the_messages_that_a_leader_actor_has_left()
-    {
-        await using JobService service = await JobService.StartAsync(o => o.AddLeaderActor<Recorder>("recorder")
-            .AddMessage<Add>().AddMessage<Sum>().AddMessage<Do>().Advanced.ResignDrain = RealTime.Patience);
-        await Proxy("a").Ask<Sum>(new Add(0), RealTime.Patience);
-        await service.AddAsync("b");
-        Proxy("b").Tell(new Do("until stopping"), ActorRefs.NoSender);
-        Task<Sum>[] asked =
-            [.. Enumerable.Range(1, 5).Select(i => Proxy("b").Ask<Sum>(new Add(i), RealTime.Patience))];
-        await service.Journal.UntilAsync("holds");
-
-        await service.StopAsync("a");
-
-        Assert.All(await Task.WhenAll(asked), sum => Assert.Equal("b", sum.Member));
-        Assert.Equal(["0", "holds", .. Numbers(6).Skip(1)], service.Journal);
-
-        IActorRef Proxy(string member) =>
-            service[member].Services.GetRequiredService<IRequiredActor<Recorder>>().ActorRef;
-    }
-
-    [Fact]
     public async Task The_last_process_keeps_a_backlog_whose_handlers_cannot_reach_another_job_any_more()
     {
         await using JobService service = await JobService.StartAsync(o => AddTo(o, RealTime.Patience / 4));

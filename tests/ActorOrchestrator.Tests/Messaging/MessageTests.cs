@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorOrchestrator.Tests.Messaging;
 
 /// <summary>
-/// Goal: a message reaches a job or the leader's actor from any process, at most once and in order, or its sender is
+/// Goal: a message reaches a job or a singleton from any process, at most once and in order, or its sender is
 /// told why not.
 /// Method: hosts with real actor systems, and no remoting.
 /// </summary>
@@ -83,11 +83,11 @@ public sealed class MessageTests
     }
 
     [Fact]
-    public async Task The_leaders_actor_answers_on_every_process_and_has_ended_before_its_successor_starts()
+    public async Task A_singleton_answers_on_every_process_and_has_ended_before_its_successor_starts()
     {
         await using JobService service = await JobService.StartAsync(
-            o => o.AddLeaderActor<Cashier>("cashier").AddMessage<Add>().AddMessage<Sum>()
-                .Advanced.ResignDrain = RealTime.Patience);
+            o => o.AddSingleton<Cashier>("cashier", jobs => jobs.StopTimeout = RealTime.Patience)
+                .AddMessage<Add>().AddMessage<Sum>());
         Sum first = await AskAsync("a");
         await service.AddAsync("b");
         Assert.Equal(first, await AskAsync("b"));
@@ -96,10 +96,8 @@ public sealed class MessageTests
         await service.Journal.UntilAsync("a is asked to stop");
         Task<Sum> held = AskAsync("b");
 
-        // Long enough for a leader that does not wait to have gone.
+        // Long enough for a successor that does not wait to have started.
         await RealTime.DelayAsync(TimeSpan.FromMilliseconds(300));
-        Assert.Equal("a", ((OrchestratorProtocol.LeaderIs)await service.Orchestrator("b")
-            .AskAsync(new OrchestratorProtocol.GetLeader())).Leader.Member.Id);
         service.Journal.Released.SetResult();
 
         Assert.True(await held is { Member: "b" } next && next.Total > first.Total);

@@ -17,10 +17,10 @@ internal enum Runner
     AkkaCluster,
 }
 
-/// <summary>One host of a service that has jobs and a leader's actor.</summary>
+/// <summary>One host of a service that has jobs and a singleton.</summary>
 internal interface IMember
 {
-    /// <summary>The name of the leader's actor.</summary>
+    /// <summary>The name of the singleton.</summary>
     const string Leader = "leader";
 
     /// <summary>A job that is not counted; that it answers shows that a member is ready.</summary>
@@ -31,7 +31,7 @@ internal interface IMember
     /// <returns>The address by which more members join.</returns>
     Task<string> StartAsync();
 
-    /// <summary>Returns when the leader's actor and <see cref="Probe"/> have answered this member.</summary>
+    /// <summary>Returns when the singleton and <see cref="Probe"/> have answered this member.</summary>
     Task ProbeAsync();
 
     /// <summary>Adds jobs whose ids count from 0.</summary>

@@ -2,7 +2,7 @@ using Benchmarks.Core;
 
 namespace Benchmarks.Jobs;
 
-/// <summary>Jobs and the leader's actor, beside Cluster Sharding and Cluster Singleton in the same run.</summary>
+/// <summary>Jobs and the singleton, beside Cluster Sharding and Cluster Singleton in the same run.</summary>
 internal static class JobBenchmarks
 {
     private static readonly Row[] Rows =

@@ -25,7 +25,7 @@ internal sealed class OurMember : IMember
         }
 
         builder.Services.AddActorOrchestrator("bench", o => o
-            .UseEtcd(etcd).AddJobs<JobActor, int>("jobs").AddLeaderActor<LeaderActor>(IMember.Leader)
+            .UseEtcd(etcd).AddJobs<JobActor, int>("jobs").AddSingleton<LeaderActor>(IMember.Leader)
             .AddMessage<Ping>().MemberId = name);
         Host = builder.Build();
     }

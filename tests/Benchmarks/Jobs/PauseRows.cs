@@ -5,7 +5,7 @@ using Benchmarks.Core;
 
 namespace Benchmarks.Jobs;
 
-/// <summary>How long jobs and the leader's actor run nowhere when their process ends.</summary>
+/// <summary>How long jobs and the singleton run nowhere when their process ends.</summary>
 internal static class PauseRows
 {
     private const int Kills = 3;
@@ -35,7 +35,7 @@ internal static class PauseRows
         yield return Pause("  the longest", all => JobPauses(all, false).Max());
         yield return Pause("the leader stops: median pause of a job", all => Figure.Median(JobPauses(all, true)));
         yield return Pause("  the longest", all => JobPauses(all, true).Max());
-        yield return new Figure("  longest pause of the leader's actor", LeaderPause(ours), "ms")
+        yield return new Figure("  longest pause of the singleton", LeaderPause(ours), "ms")
         {
             Peer = LeaderPause(peers),
         };
@@ -72,7 +72,7 @@ internal static class PauseRows
         double[] jobs = [.. ours.SelectMany(round => round.Jobs)];
         yield return Pause("median pause of a job", Figure.Median(jobs), Figure.Median(peer.Jobs));
         yield return Pause("  the longest", jobs.Max(), peer.Jobs.Max());
-        yield return Pause("longest pause of the leader's actor", ours.Max(one => one.Leader) ?? 0, peer.Leader ?? 0);
+        yield return Pause("longest pause of the singleton", ours.Max(one => one.Leader) ?? 0, peer.Leader ?? 0);
 
         static Figure Pause(string what, double value, double peer) =>
             new Figure(what, value, "s").AtMost(Ttl.TotalSeconds + 1).AheadOf(peer);
@@ -122,7 +122,7 @@ internal static class PauseRows
 
     /// <param name="Start">Seconds until all jobs ran at first.</param>
     /// <param name="Jobs">Seconds of each pause.</param>
-    /// <param name="Leader">The same of the leader's actor; null if a follower has ended.</param>
+    /// <param name="Leader">The same of the singleton; null if a follower has ended.</param>
     /// <param name="All">Seconds from the signal until the last one ran again.</param>
     private sealed record Round(double Start, List<double> Jobs, double? Leader, double All);
 }

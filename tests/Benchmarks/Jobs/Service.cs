@@ -3,7 +3,7 @@ using Benchmarks.Etcd;
 
 namespace Benchmarks.Jobs;
 
-/// <summary>Three processes that run 1,000 jobs and a leader's actor, with an etcd of their own if they need one.
+/// <summary>Three processes that run 1,000 jobs and a singleton, with an etcd of their own if they need one.
 /// </summary>
 internal sealed class Service : IDisposable
 {
@@ -22,7 +22,7 @@ internal sealed class Service : IDisposable
     /// <summary>From the first put until the last job ran. The members had found each other before.</summary>
     public double StartSeconds { get; private set; }
 
-    /// <summary>Where the leader's actor runs. Of the peer it is the oldest node, which has the coordinator too.
+    /// <summary>Where the singleton runs. Of the peer it is the oldest node, which has the coordinator too.
     /// </summary>
     public MemberProcess Leader =>
         _members.Single(member => member.Name.Equals(Witness.MemberOf(IMember.Leader), StringComparison.Ordinal));

@@ -33,12 +33,9 @@ internal sealed class NodeVerb : Verb
 
     private readonly Option<string?> _with = Value<string?>(
         "--with",
-        "The workloads to run: dm for migration tasks, cdc for changefeeds, or dm,cdc for both. jobs and work are "
-        + "demos of jobs and reactors; ao dev uses dm,jobs.",
-        "dm|cdc|dm,cdc|jobs|dm,jobs|work");
-
-    private readonly Option<string?> _pace = Value<string?>(
-        "--pace", "Tick interval of the demo reactor of --with work; 50ms by default.", "TIME");
+        "The workloads to run: dm for migration tasks, cdc for changefeeds, or dm,cdc for both. jobs is a demo; "
+        + "ao dev uses dm,jobs.",
+        "dm|cdc|dm,cdc|jobs|dm,jobs");
 
     private readonly Option<bool> _dashboard =
         Flag("--dashboard", "Also serves the dashboard and the cluster-wide API at the same address.");
@@ -57,7 +54,7 @@ internal sealed class NodeVerb : Verb
     {
         Array.ForEach<Option>(
             [
-                _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands,
+                _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _dashboard, _commands,
                 .. _web.All, .. _references.All, _verbose, _logFormat,
             ],
             Add);
@@ -145,8 +142,7 @@ internal sealed class NodeVerb : Verb
                 null or "dm" or "dm,cdc" or "cdc,dm" or "dm,jobs" or "jobs,dm" => NodeWork.Migration,
                 "cdc" => NodeWork.Capture,
                 "jobs" => NodeWork.Counters,
-                "work" => NodeWork.Jobs,
-                var other => throw new FormatException($"'{other}' is not dm, cdc, 'dm,cdc', jobs, 'dm,jobs' or work."),
+                var other => throw new FormatException($"'{other}' is not dm, cdc, 'dm,cdc', jobs or 'dm,jobs'."),
             };
             if (work is NodeWork.Counters)
             {
@@ -174,7 +170,6 @@ internal sealed class NodeVerb : Verb
                     : arguments.GetValue(_capacity) is >= 1 and <= 1_000 and var capacity ? (int)capacity
                     : throw new FormatException("--capacity must be 1 to 1,000."),
                 Data = arguments.GetValue(_data) ?? setting.Data,
-                Pace = arguments.GetValue(_pace) is { } pace ? Durations.Parse(pace) : setting.Pace,
                 HasDashboard = arguments.GetValue(_dashboard),
                 AllowsCommands = arguments.GetValue(_commands)
                     && (arguments.GetValue(_dashboard)

@@ -208,7 +208,7 @@ internal sealed class MembershipPlan(MasterTick tick, string task, TaskRecord re
     {
         _next.TryAdd(source, []);
 
-        // A source without a ticket has a worker of an earlier release.
+        // A source without a ticket has a record that its worker has not rewritten since release 0.4.0.
         if (_open.ContainsKey(source) || _sources.GetValueOrDefault(source) is not { Ticket: > 0 }
             || _next[source].Count == MaxOrders)
         {

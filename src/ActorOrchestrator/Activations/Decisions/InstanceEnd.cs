@@ -1,11 +1,10 @@
-using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Activations;
 
 /// <summary>What the end of an instance's code means: a stop, a finished job, or a failure.</summary>
 /// <param name="Thrown">What the code threw; null if it has returned or stopped.</param>
-internal sealed record InstanceEnd(JobKind Kind, JobAddress Address, Exception? Thrown)
+internal sealed record InstanceEnd(JobKind Kind, Exception? Thrown)
 {
     /// <summary>Whether it had the job until its end.</summary>
     public required bool WasHeld { get; init; }
@@ -62,7 +61,7 @@ internal sealed record InstanceEnd(JobKind Kind, JobAddress Address, Exception? 
         {
             return new InvalidOperationException(
                 "The actor has stopped without being asked. If Akka has stopped it, the log says why."
-                + (Address.IsJob ? " If the job is done, call job.Finish()." : ""));
+                + " If the job is done, call job.Finish().");
         }
 
         return Thrown;
@@ -84,8 +83,6 @@ internal sealed record InstanceEnd(JobKind Kind, JobAddress Address, Exception? 
             return hasDeliveryFailed ? FailureResponse.RestartAtOnce : FailureResponse.RestartWithBackoff;
         }
 
-        // A leader actor has no status in which it could stay failed.
-        bool mustRetry = !Address.IsJob && ofSupervisor is FailureResponse.GiveUp;
-        return mustRetry ? FailureResponse.RestartWithBackoff : ofSupervisor;
+        return ofSupervisor;
     }
 }

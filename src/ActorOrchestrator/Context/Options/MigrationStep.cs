@@ -7,4 +7,4 @@ namespace ActorOrchestrator;
 /// so each step runs exactly once, even across crashes and leader changes. The changes must fit in one transaction:
 /// split larger ones into several steps.
 /// </param>
-public sealed record MigrationStep(int To, Func<Snapshot, ImmutableArray<PatchGroup>> Migrate);
+internal sealed record MigrationStep(int To, Func<Snapshot, ImmutableArray<PatchGroup>> Migrate);

@@ -149,7 +149,7 @@ public sealed partial class OrchestratorOptions
     }
 
     /// <summary>Adds a view to all reactors that are added afterwards.</summary>
-    public OrchestratorOptions AddView<TView>()
+    internal OrchestratorOptions AddView<TView>()
         where TView : class, IView<TView>
     {
         _views.Add(ViewSlot.Of<TView>());

@@ -71,9 +71,6 @@ public sealed partial class OrchestratorOptions
     /// <summary>See <c>RemoveSchedule</c>.</summary>
     internal SortedSet<string> RemovedSchedules { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>See <c>AddLeaderActor</c>.</summary>
-    internal List<JobKind> LeaderActors { get; } = [];
-
     /// <summary>See <c>AddMessage</c>.</summary>
     internal List<InputCodec> Messages { get; } = [];
 
@@ -81,12 +78,11 @@ public sealed partial class OrchestratorOptions
     /// <see cref="Messages"/>. Their names need not be unique.</summary>
     internal Dictionary<Type, InputCodec> DefaultCodecs { get; } = [];
 
-    /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
+    /// <summary>Whether it needs a host of jobs.</summary>
     internal bool HasJobs => Jobs.Count > 0 || RunsJobs;
 
     /// <summary>Whether it is more than a client of jobs.</summary>
-    internal bool RunsJobs =>
-        Schedules.Count + RemovedSchedules.Count + LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
+    internal bool RunsJobs => Schedules.Count + RemovedSchedules.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
 
     /// <summary>Whether repeated crashes start the search for a job that causes them. The test kit turns that off,
     /// because it would delay the jobs of the processes that a test kills on purpose.</summary>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Context.Telemetry;
 
-/// <summary>Counts and logs what happens to jobs, the leader's actors and their messages: log events 300 to 399.
+/// <summary>Counts and logs what happens to jobs and their messages: log events 300 to 399.
 /// </summary>
 internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 {

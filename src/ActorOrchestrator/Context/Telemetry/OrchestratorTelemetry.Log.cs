@@ -104,12 +104,8 @@ internal sealed partial class OrchestratorTelemetry
         EventName = "MigrationFailed")]
     private partial void LogMigrationFailed(string code, string reason);
 
-    [LoggerMessage(
-        2707, LogLevel.Error,
-        "{Code} The stored keys have version {Stored}, and this program understands {Own}. "
-            + "Start a newer one.",
-        EventName = "SchemaNewer")]
-    private partial void LogSchemaNewer(string code, long stored, int own);
+    [LoggerMessage(2707, LogLevel.Error, "{Code} {Reason}", EventName = "SchemaNewer")]
+    private partial void LogSchemaNewer(string code, string reason);
 
     [LoggerMessage(
         2708, LogLevel.Error, "{Code} The reactor {Reactor} cannot continue here: {Reason}.",

@@ -73,7 +73,7 @@ internal sealed partial class OrchestratorTelemetry(
 
     public void MigrationFailed(string reason) => LogMigrationFailed("AO-TRE-2705", reason);
 
-    public void SchemaNewer(long stored, int own) => LogSchemaNewer("AO-TRE-2703", stored, own);
+    public void SchemaNewer(string reason) => LogSchemaNewer("AO-TRE-2703", reason);
 
     public void TreeGivenUp(string reactor, string code, string reason) => LogTreeGivenUp(reactor, code, reason);
 

@@ -11,12 +11,8 @@ internal sealed class JobHosting(
     ICarrier carrier, OrchestratorSetting setting, RootState state, Trees trees, Shutdown shutdown,
     Supervisor supervisor)
 {
-    // Trees usually end within milliseconds. One that takes longer must not use up the leader actors' time.
-    private const double MaxShareOfResignDrain = 0.05;
-
     private IPeer? _host;
     private Standing? _told;
-    private TimeSpan? _actorsStopAt;
 
     public void Begin()
     {
@@ -54,7 +50,7 @@ internal sealed class JobHosting(
                 supervisor.EndIncarnation();
                 return true;
             default:
-                return message is HandedOver or Restored or ActorsStopDue;
+                return message is HandedOver or Restored;
         }
     }
 
@@ -67,13 +63,12 @@ internal sealed class JobHosting(
         }
 
         var session = state.IsSchemaRight ? state.Session : null;
-        var tenure = state.IsSchemaRight && RunsLeaderActors() ? state.Tenure : null;
         long? leader = state.Leader?.Token.LeaseId;
         bool isCandidate = !state.IsEvicted && setting.Options.RunsJobs;
-        if (_told is null || !ReferenceEquals(session, _told.Session) || !ReferenceEquals(tenure, _told.Tenure)
-            || state.IsLeaving != _told.IsDraining || leader != _told.Leader || isCandidate != _told.IsCandidate)
+        if (_told is null || !ReferenceEquals(session, _told.Session) || state.IsLeaving != _told.IsDraining
+            || leader != _told.Leader || isCandidate != _told.IsCandidate)
         {
-            _told = new Standing(session, tenure, state.IsLeaving)
+            _told = new Standing(session, state.IsLeaving)
             {
                 Leader = leader,
                 IsCandidate = isCandidate,
@@ -82,26 +77,4 @@ internal sealed class JobHosting(
             carrier.Send(_host, _told);
         }
     }
-
-    /// <summary>The next leader cannot start before the trees have ended. So the leader actors of a leader that resigns
-    /// stop after the trees, and that time is not part of their pause.</summary>
-    private bool RunsLeaderActors()
-    {
-        if (!state.IsResigning || _told?.Tenure is null || setting.Options.LeaderActors.Count == 0)
-        {
-            _actorsStopAt = null;
-            return state.IsLeading;
-        }
-
-        _actorsStopAt ??= setting.Now + (setting.Options.Advanced.ResignDrain * MaxShareOfResignDrain);
-        if (setting.Now >= _actorsStopAt || !trees.Live.Any(slot => slot.Scope is ReactorScope.Owner))
-        {
-            return false;
-        }
-
-        carrier.Remind<ActorsStopDue>(_actorsStopAt.Value - setting.Now);
-        return true;
-    }
-
-    private sealed record ActorsStopDue : IInnerMessage;
 }

@@ -14,8 +14,8 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
     /// <summary>Asks who leads, in the name of somebody.</summary>
     public void ReadLeader(IPeer asker) => _ = ReadLeaderAsync(asker);
 
-    /// <summary>Declares this program's version under some leases, and reads that of the stored keys; then
-    /// <see cref="SchemaRead"/>.</summary>
+    /// <summary>Records this release, declares this program's version under some leases, and reads that of the stored
+    /// keys; then <see cref="SchemaRead"/>.</summary>
     public void ReadSchema(SchemaQuery query, ImmutableArray<long> leases) => _ = ReadSchemaAsync(query, leases);
 
     /// <summary>Brings the stored keys to this program's version; then <see cref="MigrationEnded"/>.</summary>
@@ -50,7 +50,10 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         SchemaRead read;
         try
         {
-            read = await SchemaClient.ReadAsync(setting, query, leases, _stopping.Token).ConfigureAwait(false);
+            CancellationToken stop = _stopping.Token;
+            read = await ReleaseClient.RecordAsync(setting, stop).ConfigureAwait(false) is { } refusal
+                ? new SchemaRead(query, "") { ReleaseRefusal = refusal }
+                : await SchemaClient.ReadAsync(setting, query, leases, stop).ConfigureAwait(false);
         }
         catch (Exception failure)
         {

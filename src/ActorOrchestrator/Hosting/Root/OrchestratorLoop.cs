@@ -147,7 +147,6 @@ internal sealed class OrchestratorLoop : Loop
                 return true;
             case Leading leading when !_state.IsResigning: // E14: else it was won a moment too late, and is given back.
                 _candidacy.OnTenure(leading);
-                _jobs.Update(); // The leader's actors do not wait until the trees are made.
                 _schema.Check();
                 _trees.Plan();
                 return true;

@@ -69,6 +69,12 @@ internal sealed class SchemaGate(
             return true;
         }
 
+        if (read.ReleaseRefusal is { } refusal)
+        {
+            Refuse(refusal);
+            return false;
+        }
+
         _declared = read.Query.Declared;
         if (StoredSchema.Parse(read.Version) is not { } stored)
         {
@@ -79,7 +85,9 @@ internal sealed class SchemaGate(
         SchemaStep step = SchemaPlan.Decide(stored, Own, read.Query.WithOlder && MayMigrate, read.Older);
         if (step is SchemaStep.Refuse)
         {
-            Refuse(stored);
+            string partly = stored.Target > stored.Version ? " in part" : "";
+            Refuse($"The stored keys have version {stored.Target}{partly}, and this program understands {Own}. "
+                + "Start a newer program.");
             return false;
         }
 
@@ -235,12 +243,9 @@ internal sealed class SchemaGate(
         carrier.Remind<ReadDue>(Backoff.Doubled(Pause, MaxFailurePause, _failures++));
     }
 
-    private void Refuse(StoredSchema stored)
+    private void Refuse(string reason)
     {
-        string partly = stored.Target > stored.Version ? " in part" : "";
-        string reason = $"The stored keys have version {stored.Target}{partly}, and this program understands {Own}. "
-            + "Start a newer program.";
-        setting.Telemetry.SchemaNewer(stored.Target, Own);
+        setting.Telemetry.SchemaNewer(reason);
         Note("AO-TRE-2703", reason, isFatal: true);
         setting.Fail("AO-TRE-2703", reason, Limits.RefusedExit);
     }
@@ -267,6 +272,9 @@ internal sealed record SchemaQuery(
 internal sealed record SchemaRead(SchemaQuery Query, string Version) : IInnerMessage
 {
     public StoreFailure? Failure { get; init; }
+
+    /// <summary>Why this release of the library must not use the store; null if it may.</summary>
+    public string? ReleaseRefusal { get; init; }
 
     /// <summary>The revision of the store at the read.</summary>
     public long Revision { get; init; }

@@ -83,8 +83,11 @@ internal sealed class JobKeys
     /// <summary>The prefix of the commands that a schedule has yet to send.</summary>
     public string OutboxOf(string path) => $"{_root}outbox/{path}/";
 
-    /// <summary>The messages that wait for the next owner of a job or of a leader actor.</summary>
+    /// <summary>The messages that wait for the next owner of a job.</summary>
     public EtcdKey Backlog(string address) => EtcdKey.Of($"{_root}backlog/{address}");
+
+    /// <summary>The messages that a leader actor of release 0.5.0 has left to the singleton of the same name.</summary>
+    public EtcdKey BacklogOfLeaderActor(string singleton) => Backlog(JobAddress.FromPath(singleton).Kind);
 
     /// <summary>Written with each claim and deleted with each release, so a version above 1 shows that an owner has
     /// ended without a release.</summary>

@@ -12,14 +12,19 @@ internal sealed class JobTxns(JobKeys keys)
 {
     /// <summary>Claims a job if it is free and still assigned to the member. Either way, reads it; see
     /// <see cref="StoredJob.OfClaim"/>.</summary>
-    public TxnRequest Claim(string path, Claim claim, long lease)
+    public TxnRequest Claim(string path, Claim claim, long lease, bool isSingleton)
     {
         EtcdKey key = keys.Claims.At(path).Key;
-        RequestOp[] reads =
+        List<RequestOp> reads =
         [
             Op.Get(keys.Inbox.Cursors(path)), TxnParts.Read(keys.Unreleased(path)),
             TxnParts.Read(keys.Backlog(path), withValue: true), .. Reads(path),
         ];
+        if (isSingleton)
+        {
+            reads.Insert(0, TxnParts.Read(keys.BacklogOfLeaderActor(path), withValue: true));
+        }
+
         return new TxnRequest
         {
             Compare =
@@ -63,10 +68,10 @@ internal sealed class JobTxns(JobKeys keys)
 
     /// <summary>Deletes the backlog. Its messages are delivered only afterwards, so a crash cannot repeat them.
     /// </summary>
-    public TxnRequest TakeBacklog(string path, long token)
+    public TxnRequest TakeBacklog(string path, long token, EtcdKey backlog)
     {
         TxnRequest take = Held(path, token);
-        take.Success.Add(TxnParts.Delete(keys.Backlog(path)));
+        take.Success.Add(TxnParts.Delete(backlog));
         return take;
     }
 

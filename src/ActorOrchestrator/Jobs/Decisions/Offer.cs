@@ -3,14 +3,9 @@ namespace ActorOrchestrator.Jobs;
 /// <summary>What a member runs. It writes this under its session.</summary>
 internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining = false)
 {
-    /// <summary>The names of its leader actors. Null for release 0.3.0, as are the members below.</summary>
-    public string[]? LeaderActors { get; init; }
-
-    /// <summary>Its leader actors that kept failing when it last led. Null if none did, and before 0.5.0.</summary>
-    public string[]? FailingLeaderActors { get; init; }
-
-    /// <summary>The names of the application's reactors that it runs as the leader.</summary>
-    public string[]? LeaderReactors { get; init; }
+    /// <summary>The leader actors of a member of release 0.5.0. That release reads null as "any name", and would then
+    /// offer none of its singletons, so the empty list is written.</summary>
+    public string[] LeaderActors { get; init; } = [];
 
     /// <summary>Whether it takes part in the election, and can place jobs.</summary>
     public bool? IsCandidate { get; init; }

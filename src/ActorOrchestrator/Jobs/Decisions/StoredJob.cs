@@ -31,11 +31,11 @@ internal sealed record StoredJob(
     public bool WasAbandoned { get; init; }
 
     /// <summary>From the answer to <see cref="JobTxns.Claim"/>.</summary>
-    public static StoredJob OfClaim(JobKeys keys, string path, IList<ResponseOp> responses) =>
+    public static StoredJob OfClaim(JobKeys keys, string path, IList<ResponseOp> responses, bool isSingleton) =>
         Of(keys, path, responses) with
         {
             WasAbandoned = TxnParts.StateOf(responses[^6]) is { Version: > 1 },
-            BacklogKey = TxnParts.StateOf(responses[^5]),
+            BacklogKey = TxnParts.StateOf(responses[^5]) ?? (isSingleton ? TxnParts.StateOf(responses[^8]) : null),
         };
 
     /// <summary>The keys of <see cref="InboxKeys.Cursors"/> in the answer to <see cref="JobTxns.Claim"/>.</summary>

@@ -244,7 +244,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         {
             JobStep.Claim => Claim(),
             JobStep.Reload => Read(),
-            JobStep.TakeBacklog => (Txns.TakeBacklog(Address, Token), OnBacklogTaken),
+            JobStep.TakeBacklog => (Txns.TakeBacklog(Address, Token, _stored!.BacklogKey!.Key), OnBacklogTaken),
             JobStep.ReadInbox or JobStep.Save => SaveAndReadInbox(batch),
             JobStep.Commit => Commit(batch),
             JobStep.Finish => (Txns.Finish(Address, Token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
@@ -322,7 +322,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         {
             Session = _lease.Id == _host.Lease ? null : _host.Lease,
         };
-        return (Txns.Claim(Address, claim, _lease.Id), OnRead);
+        return (Txns.Claim(Address, claim, _lease.Id, _activation.Kind.IsSingleton), OnRead);
     }
 
     private void OnRead(TxnResponse? response, long revision)
@@ -338,7 +338,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         }
 
         StoredJob? before = _stored;
-        _stored = StoredJob.OfClaim(_host.Keys, Address, response.Responses);
+        _stored = StoredJob.OfClaim(_host.Keys, Address, response.Responses, _activation.Kind.IsSingleton);
         long token = _stored.OwnerSession == _host.Lease ? _stored.ClaimKey!.CreateRevision : 0;
         bool hasHeardOfEntries = _inbox is not null;
         if (token != Token)
@@ -435,9 +435,11 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         else if (response is not null && State.HasClaim())
         {
             // Release 0.3.0 deletes a job without its backlog, which a later job of the same id must not get.
-            if (_stored!.BacklogKey!.ModRevision > _stored.SpecKey!.CreateRevision)
+            // The backlog of a leader actor can be older than the singleton that replaces it.
+            KeyState backlog = _stored!.BacklogKey!;
+            if (backlog.ModRevision > _stored.SpecKey!.CreateRevision || backlog.Key != _host.Keys.Backlog(Address))
             {
-                Backlogs.Unpack(_activation, _stored.BacklogKey.Value);
+                Backlogs.Unpack(_activation, backlog.Value);
             }
 
             _stored = _stored with { BacklogKey = null };

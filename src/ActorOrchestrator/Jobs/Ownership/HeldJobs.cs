@@ -289,13 +289,6 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             StringComparer.Ordinal);
         return new Offer(kinds, host.IsDraining)
         {
-            LeaderActors = [.. options.LeaderActors.Select(kind => kind.Name)],
-            FailingLeaderActors = members.FailingLeaderActors,
-            LeaderReactors =
-            [
-                .. options.Reactors.Where(reactor => reactor is { Scope: ReactorScope.Owner, IsBuiltIn: false })
-                    .Select(reactor => reactor.Name),
-            ],
             IsCandidate = host.IsCandidate,
             Build = options.Advanced.BuildId,
             RemovedSchedules = options.RemovedSchedules.Count > 0 ? [.. options.RemovedSchedules] : null,

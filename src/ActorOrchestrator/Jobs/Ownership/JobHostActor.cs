@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Jobs.Ownership;
 
-/// <summary>The owner of the actors of jobs, and of the leader's actors. <see cref="JobHostLoop"/> has the logic,
+/// <summary>The owner of the actors of jobs. <see cref="JobHostLoop"/> has the logic,
 /// <see cref="JobHostProtocol"/> the messages.</summary>
 /// <remarks>
 /// <para><b>Receives.</b> <c>Standing</c> and <c>Send</c> from the OrchestratorActor; assignments, offers and letters

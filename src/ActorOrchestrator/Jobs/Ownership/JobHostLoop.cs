@@ -8,7 +8,7 @@ using static ActorOrchestrator.Jobs.Ownership.JobHostProtocol;
 
 namespace ActorOrchestrator.Jobs.Ownership;
 
-/// <summary>Runs the jobs and the leader's actors of one process, and carries their messages.</summary>
+/// <summary>Runs the jobs of one process, and carries their messages.</summary>
 /// <remarks>
 /// <para><b>States.</b> Without a session; with one; draining; handed over. It outlives sessions, so that an instance
 /// of a lost one has ended before the same job starts here again.</para>
@@ -24,7 +24,6 @@ internal sealed class JobHostLoop : Loop
     private readonly ICarrier _carrier;
     private readonly JobHost _host;
     private readonly HeldJobs _jobs;
-    private readonly LeaderJob[] _leaders;
     private readonly OtherMembers _members;
     private readonly MessageReceiver _receiver;
     private readonly MessageRouter _router;
@@ -45,7 +44,6 @@ internal sealed class JobHostLoop : Loop
         var backlogs = new Backlogs(_host, _host.Activations, owners, _receiver);
         _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
         _jobs = new HeldJobs(_host, backlogs, _members);
-        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, _members, kind))];
         _router = new MessageRouter(_host, _host.Activations, owners, _receiver);
         _receiver.Reply = _router.Reply;
         _host.Activations.OnStarted = _router.OnStarted;
@@ -80,9 +78,6 @@ internal sealed class JobHostLoop : Loop
             case ClockChanged:
                 _host.Alarms.Check();
                 break;
-            case IResignReply:
-                // The next Standing says what has come of it.
-                return true;
             case FlushDue:
                 _isFlushDue = false;
                 Flush();
@@ -110,7 +105,6 @@ internal sealed class JobHostLoop : Loop
             activation.Abandon();
         }
 
-        Array.ForEach(_leaders, leader => leader.End());
         _jobs.End();
         _writer?.Close();
         _router.Dispose();
@@ -147,7 +141,6 @@ internal sealed class JobHostLoop : Loop
         }
 
         _members.OnLeader(standing.Leader);
-        Array.ForEach(_leaders, leader => leader.OnTenure(standing.Tenure));
     }
 
     // After a restore, all instances are lost at once, and the root opens another session.
@@ -167,7 +160,6 @@ internal sealed class JobHostLoop : Loop
         {
             var batch = new TxnBatch();
             _receiver.Fill(batch);
-            Array.ForEach(_leaders, leader => leader.Fill(batch));
             _jobs.Fill(batch);
             if (batch.Parts.Count > 0)
             {
@@ -191,7 +183,7 @@ internal sealed class JobHostLoop : Loop
             OnStanding(_standing!);
         }
 
-        if (_draining is Draining.Jobs && _jobs.IsEmpty && _leaders.All(leader => leader.IsIdle))
+        if (_draining is Draining.Jobs && _jobs.IsEmpty)
         {
             _draining = Draining.Messages;
             _host.After("#drain", LastMessages, HandOver);

@@ -7,9 +7,8 @@ internal static class JobHostProtocol
 {
     /// <summary>What may run now. Told whenever it changes.</summary>
     /// <param name="Session">Null while jobs may not run.</param>
-    /// <param name="Tenure">Null while the leader's actors may not run.</param>
     /// <param name="IsDraining">Whether everything is to be handed over; <see cref="HandedOver"/> follows.</param>
-    public sealed record Standing(SessionStarted? Session, Leading? Tenure, bool IsDraining) : IInnerMessage
+    public sealed record Standing(SessionStarted? Session, bool IsDraining) : IInnerMessage
     {
         /// <summary>The lease of the leader's session; null if there is no leader.</summary>
         public long? Leader { get; init; }

@@ -7,7 +7,7 @@ namespace ActorOrchestrator;
 /// the tree restarts; reading it throws, and the rest of the snapshot works.
 /// </remarks>
 /// <typeparam name="TSelf">The view itself.</typeparam>
-public interface IView<TSelf>
+internal interface IView<TSelf>
     where TSelf : class, IView<TSelf>
 {
     /// <summary>The view of no keys.</summary>

@@ -107,7 +107,7 @@ public sealed partial class Snapshot
 
     /// <summary>A view that was added to the reactor.</summary>
     /// <exception cref="InvalidOperationException">It was not added, or it has thrown (AO-STA-2403).</exception>
-    public TView View<TView>()
+    internal TView View<TView>()
         where TView : class, IView<TView>
     {
         foreach (ViewSlot slot in _views)

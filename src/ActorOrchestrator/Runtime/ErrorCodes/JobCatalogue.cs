@@ -2,7 +2,7 @@ using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Runtime.ErrorCodes;
 
-/// <summary>Errors of jobs, the leader's actors, and their messages.</summary>
+/// <summary>Errors of jobs and their messages.</summary>
 internal static class JobCatalogue
 {
     public static ImmutableArray<AoError> Lines { get; } =
@@ -74,11 +74,6 @@ internal static class JobCatalogue
             "Its build, its configuration or its access to a dependency differs from theirs. It is not ready, and "
                 + "gets only one job on trial from time to time.",
             "Fix the error that the message names, or roll the deploy back."),
-        new(
-            "AO-JOB-0317",
-            "A leader actor does not run, because the leader lacks it.",
-            "The processes have different leader actors, and no single process has all of them.",
-            "Use AddSingleton, which runs on any process that has it, or add the leader actor to every process."),
         new(
             "AO-JOB-0318",
             "Jobs start in groups, because their processes have crashed repeatedly.",

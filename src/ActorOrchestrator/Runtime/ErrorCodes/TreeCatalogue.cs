@@ -106,7 +106,8 @@ internal static class TreeCatalogue
         new(
             "AO-TRE-2703",
             "The stored keys are newer than this program.",
-            "A newer version has migrated them, and this process is an old one.",
+            "A newer version of the program has migrated them, or a newer release of ActorOrchestrator has written a "
+                + "format that this one cannot read.",
             "Start the newer version; the old one must not write."),
         new(
             "AO-TRE-2704",

@@ -3,7 +3,7 @@ using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes.Telemetry;
 
-/// <summary>A real member with the work of <c>--with work</c>, and its etcd in this process.</summary>
+/// <summary>A real member as with <c>--with jobs</c>, and its etcd in this process.</summary>
 internal sealed class EmbeddedNode : IAsyncDisposable
 {
     private readonly EmbeddedEtcd _etcd;
@@ -26,7 +26,7 @@ internal sealed class EmbeddedNode : IAsyncDisposable
         var setting = new NodeSetting
         {
             Name = "n1",
-            Work = NodeWork.Jobs,
+            Work = NodeWork.Counters,
             Telemetry = variables.ToImmutableDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal),
         };
         var client = new EtcdClientOptions { Endpoints = { EtcdEndpoint.Parse("http://in-process:2379") } };
@@ -60,7 +60,7 @@ internal sealed class EmbeddedNode : IAsyncDisposable
         using var events = new StreamReader(await answer.Content.ReadAsStreamAsync());
         string? line = "";
         while (!line.Contains("\"kind\":\"treeReady\"", StringComparison.Ordinal)
-            || !line.Contains("\"reactor\":\"Assigner\"", StringComparison.Ordinal))
+            || !line.Contains("\"reactor\":\"job-placer\"", StringComparison.Ordinal))
         {
             line = await events.ReadLineAsync() ?? throw new EndOfStreamException("The member has ended.");
         }

@@ -23,7 +23,7 @@ public sealed partial class NodeTelemetryTests
         Assert.Contains(lines, line => line.StartsWith("target_info{", StringComparison.Ordinal)
             && line.Contains("service_name=\"ao-node\",service_instance_id=\"n1\"", StringComparison.Ordinal));
         Assert.Contains(
-            """actororchestrator_owner{otel_scope_name="ActorOrchestrator",otel_scope_orchestrator="work"} 1""",
+            """actororchestrator_owner{otel_scope_name="ActorOrchestrator",otel_scope_orchestrator="demo"} 1""",
             lines);
         Assert.Equal(
             [
@@ -43,7 +43,7 @@ public sealed partial class NodeTelemetryTests
             ("OTEL_SERVICE_NAME", "shop")))
         {
             await node.GetAsync("/api/v1/status");
-            await node.PostAsync("/api/v1/trees/Assigner/tick");
+            await node.PostAsync("/api/v1/trees/job-placer/tick");
         }
 
         // What is left is sent when the member ends.
@@ -103,7 +103,7 @@ public sealed partial class NodeTelemetryTests
         : null;
 
     [GeneratedRegex(
-        "^actororchestrator_list_duration_seconds_bucket.*tree=\"Assigner\",le=\"(?<bound>[^\"]+)\"",
+        "^actororchestrator_list_duration_seconds_bucket.*tree=\"job-placer\",le=\"(?<bound>[^\"]+)\"",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex Bound { get; }

@@ -61,7 +61,7 @@ internal enum Act
 /// <param name="At">By the monotonic clock, which all processes of a machine share.</param>
 /// <param name="Process">Who wrote it. A process that is started again has another name.</param>
 /// <param name="Act">What happened.</param>
-/// <param name="Job">The id of a job, or the name of the leader's actor.</param>
+/// <param name="Job">The id of a job, or the name of the singleton.</param>
 /// <param name="Number">A step or a message.</param>
 internal sealed record Entry(TimeSpan At, string Process, Act Act, string Job = "", long Number = 0)
 {

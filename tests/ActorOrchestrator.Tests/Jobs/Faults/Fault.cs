@@ -30,7 +30,7 @@ internal sealed record Fault(FaultKind Kind, string Target, int Variant, TimeSpa
             }
 
             string target = random.Next(3) == 0
-                ? WitnessedService.Leader
+                ? WitnessedService.Singleton
                 : WitnessedService.Jobs[random.Next(WitnessedService.Jobs.Length)];
 
             // The first round is all that most runs have, and does without pauses.

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace ActorOrchestrator.Tests.Jobs.Faults;
 
 /// <summary>
-/// Goal: jobs, the leader's actor and their messages keep the <see cref="Laws"/> on real processes and a real etcd.
+/// Goal: jobs, the singleton and their messages keep the <see cref="Laws"/> on real processes and a real etcd.
 /// Method: three processes suffer a seeded plan of faults, and tell a witness outside etcd what they do. The seed
 /// repeats the plan, but not the timing, so a run that fails keeps the witness's files.
 /// </summary>

@@ -4,7 +4,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 
 internal sealed record Numbered(string Sender, long Number);
 
-/// <summary>Does numbered steps and takes messages, and tells the witness. As it is, it is the leader's actor.
+/// <summary>Does numbered steps and takes messages, and tells the witness. As it is, it is the singleton.
 /// </summary>
 internal class WitnessedActor : ReceiveActor
 {

@@ -6,17 +6,17 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Tests.Jobs.Faults;
 
-/// <summary>The program that <see cref="JobFaultTests"/> starts: it runs jobs and a leader's actor, and sends numbered
+/// <summary>The program that <see cref="JobFaultTests"/> starts: it runs jobs and a singleton, and sends numbered
 /// messages to all of them.</summary>
 internal sealed class WitnessedService(
-    Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader, IHostApplicationLifetime lifetime,
+    Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> singleton, IHostApplicationLifetime lifetime,
     Pace pace) : BackgroundService
 {
-    public const string Leader = "leader";
+    public const string Singleton = "singleton";
 
     public static readonly TimeSpan Ttl = TimeSpan.FromSeconds(3);
     public static readonly ImmutableArray<string> Jobs = ["j1", "j2", "j3", "j4", "j5", "j6"];
-    public static readonly ImmutableArray<string> Receivers = [.. Jobs, Leader];
+    public static readonly ImmutableArray<string> Receivers = [.. Jobs, Singleton];
 
     // A message is held for half of it: long enough for an orderly move, and too short for a failover.
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(4);
@@ -37,7 +37,7 @@ internal sealed class WitnessedService(
         addServices?.Invoke(builder.Services);
         builder.Services.AddSingleton(witness).AddHostedService<WitnessedService>().AddActorOrchestrator("app", o =>
         {
-            o.UseEtcd(etcd).AddJobs<WitnessedJob, string, long>("steps").AddLeaderActor<WitnessedActor>(Leader)
+            o.UseEtcd(etcd).AddJobs<WitnessedJob, string, long>("steps").AddSingleton<WitnessedActor>(Singleton)
                 .AddMessage<Numbered>();
             (o.MemberId, o.SessionTtl, o.Advanced.LeaseMargin, o.Advanced.AskTimeout) =
                 (member, Ttl, Ttl / 3, AskTimeout);
@@ -51,7 +51,7 @@ internal sealed class WitnessedService(
     {
         // The proxy is there before the jobs can be used.
         await RealTime.UntilAsync(() => lifetime.ApplicationStarted.IsCancellationRequested);
-        IActorRef proxy = await leader.GetAsync(stoppingToken);
+        IActorRef proxy = await singleton.GetAsync(stoppingToken);
         using PeriodicTimer timer = pace.Every(SendInterval);
         List<Task> sends = [];
         for (long number = 1; await timer.WaitForNextTickAsync(stoppingToken); number++)
@@ -59,7 +59,7 @@ internal sealed class WitnessedService(
             // No send waits for the one before, or their order would prove nothing.
             var message = new Numbered(witness.Process, number);
             Task asked = proxy.Ask<Numbered>(message, AskTimeout * 2, CancellationToken.None);
-            sends.Add(NoteAsync(Leader, number, Act.Answered, asked));
+            sends.Add(NoteAsync(Singleton, number, Act.Answered, asked));
             sends.AddRange(Jobs.Select(job => message.Number % 2 == 0
                 ? NoteAsync(job, message.Number, Act.Answered, jobs.AskAsync<Numbered>(job, message))
                 : NoteAsync(job, message.Number, Act.Taken, jobs.SendAsync(job, message))));
@@ -80,7 +80,7 @@ internal sealed class WitnessedService(
         {
             outcome = failure.IsOutcomeUnknown ? Act.Unknown : Act.NotDelivered;
         }
-        catch (AskTimeoutException) when (job is Leader)
+        catch (AskTimeoutException) when (job is Singleton)
         {
             outcome = Act.Unknown;
         }
