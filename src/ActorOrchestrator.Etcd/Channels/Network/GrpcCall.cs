@@ -163,14 +163,14 @@ internal sealed class GrpcCall(GrpcLink link, CallHead head, ICallSink sink) : I
         {
             using var duplex = invoker.AsyncDuplexStreamingCall(method, null, options);
             _ = WriteAsync(duplex.RequestStream);
-            return await ReadAsync(duplex.ResponseStream).ConfigureAwait(false);
+            return await ReadAsync(duplex.ResponseHeadersAsync, duplex.ResponseStream).ConfigureAwait(false);
         }
 
         if (head.Method.ResponseStreams)
         {
             using var stream = invoker.AsyncServerStreamingCall(method, null, options, only);
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            return await ReadAsync(stream.ResponseStream).ConfigureAwait(false);
+            return await ReadAsync(stream.ResponseHeadersAsync, stream.ResponseStream).ConfigureAwait(false);
         }
 
         using var unary = invoker.AsyncUnaryCall(method, null, options, only);
@@ -195,8 +195,10 @@ internal sealed class GrpcCall(GrpcLink link, CallHead head, ICallSink sink) : I
         }
     }
 
-    private async Task<CallEnd> ReadAsync(IAsyncStreamReader<byte[]> stream)
+    private async Task<CallEnd> ReadAsync(Task headers, IAsyncStreamReader<byte[]> stream)
     {
+        // If the call fails before its headers, only they have the cause. The stream would report a cancellation.
+        await headers.ConfigureAwait(false);
         while (await stream.MoveNext(CancellationToken.None).ConfigureAwait(false))
         {
             if (Deliver(stream.Current) is { } refused)

@@ -69,7 +69,25 @@ public sealed class BrokenCallTests : IAsyncLifetime
         _transport.Open(peer.Endpoint, TestCalls.Head(isStream ? EtcdMethods.Watch : EtcdMethods.Put), sink)
             .Send(TestCalls.PutOf(), last: !isStream);
 
-        Assert.Equal(isStream ? GrpcStatusCode.Unavailable : GrpcStatusCode.OK, (await sink.End).Status);
+        // A stream that is opened again without its message also ends, but only when Kestrel tires of waiting.
+        CallEnd end = await sink.End;
+        Assert.Equal(isStream ? GrpcStatusCode.Unavailable : GrpcStatusCode.OK, end.Status);
+        Assert.Equal(isStream ? "the server refused the stream" : "", end.Text);
+    }
+
+    [Fact]
+    public async Task A_stream_that_is_reset_before_its_first_answer_names_the_cause()
+    {
+        await using KestrelPeer peer = await KestrelPeer.StartAsync(async context =>
+        {
+            await context.Request.BodyReader.ReadAsync();
+            await BreakAsync(context, "reset");
+        });
+        var sink = new RecordingSink();
+
+        _transport.Open(peer.Endpoint, TestCalls.Head(EtcdMethods.Watch), sink).Send(TestCalls.PutOf(), last: false);
+
+        Assert.Contains("INTERNAL_ERROR", (await sink.End).Text, StringComparison.Ordinal);
     }
 
     [Fact]
