@@ -193,8 +193,8 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
                     DdlStep.UnloggedValuesCode,
                     $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which "
                     + $"{step.Target} already has. The rows of this shard would keep the values that its default has "
-                    + "given them. To accept that, run ao dm statement skip <task> -s <source>. For the source's "
-                    + "values, copy the table again: ao task copy <task> <table>.")
+                    + "given them. For the source's values, copy the table again: ao task copy <task> <table>. "
+                    + DdlStep.HowToKeepValues)
                 {
                     Statement = step.Position,
                 };

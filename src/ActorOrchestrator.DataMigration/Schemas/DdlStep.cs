@@ -15,6 +15,9 @@ internal sealed record DdlStep(
     public const string MisfitCode = "AO-WRK-4234";
     public const string UnloggedValuesCode = "AO-DDL-5154";
 
+    public const string HowToKeepValues = "To leave the shard's rows as they are, accept converted-values for it in "
+        + "the task file, and run ao dm statement skip <task> -s <source>.";
+
     /// <summary>Of the source; null if it is not a server.</summary>
     public DdlSession? Session => Origin?.Statements[0].Session;
 

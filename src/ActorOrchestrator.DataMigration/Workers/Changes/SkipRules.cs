@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Workers.Merging;
 using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -19,16 +20,17 @@ internal static class SkipRules
     {
         var gaps = new TaskGaps(config);
         LoggedDdl ddl = skipped.Ddl;
-        TableName[] affected =
+        (TableName Name, string Kind)[] affected =
         [
             .. from name in ddl.Head.Tables.Select(name => KnownTables.Find(before.Tables, name)).Distinct()
                let table = before.Tables.GetValueOrDefault(name)
-               where ddl.IsFromServer && table is { IsDropped: false } && Tracking.IsNext(table, ddl.Position)
-                   && !gaps.Accepts(name, TaskGaps.UnloggedChanges)
-                   && ChangesRows(config, ddl, table, skipped.State.Tables.GetValueOrDefault(name))
-               select name,
+               where table is { IsDropped: false } && Tracking.IsNext(table, ddl.Position)
+               let kind = GapOf(config, ddl, table, skipped.State.Tables.GetValueOrDefault(name))
+               where kind is not null && !gaps.Accepts(name, kind)
+               select (name, kind),
         ];
-        TableName[] wrong = [.. affected.Where(name => before.Tables[name].Pending is not { IsBegun: false })];
+        TableName[] wrong =
+            [.. affected.Select(one => one.Name).Where(name => before.Tables[name].Pending is not { IsBegun: false })];
         if (wrong is [])
         {
             return affected is [] || ddl.IsUnreadable || config.ShardMode is not ShardMode.None;
@@ -39,11 +41,33 @@ internal static class SkipRules
             : "start the task again with --remove-meta";
         throw gaps.Stop(
             wrong,
-            TaskGaps.UnloggedChanges,
+            affected[0].Kind,
             $"The skipped statement at {ddl.Position} may have changed rows of {AddedTables.List(wrong)} without "
             + $"logging them, so they would differ in the target. To repair that, {repair}.",
             differing: wrong[0],
             statement: $"{ddl.Position}");
+    }
+
+    /// <returns>The kind of gap that the skip leaves in a table; null for none.</returns>
+    private static string? GapOf(SubtaskConfig config, LoggedDdl ddl, SyncTable before, SyncTable? after)
+    {
+        if (ddl.IsFromServer && ChangesRows(config, ddl, before, after))
+        {
+            return TaskGaps.UnloggedChanges;
+        }
+
+        // An operator can alter any other table by hand, but not the rows of one shard in a merged table.
+        bool isMerged = config.ShardMode is not ShardMode.None && MergeRules.HasRowsInTarget(before);
+        return isMerged && DefinesColumns(ddl, before, after) ? TaskGaps.ConvertedValues : null;
+    }
+
+    /// <summary>The definitions are compared too, because an online schema change ends with a mere rename.</summary>
+    private static bool DefinesColumns(LoggedDdl ddl, SyncTable before, SyncTable? after)
+    {
+        bool IsNew(ColumnSchema column) => before.Schema.Column(column.Name)?.Type.Equals(column.Type) is not true;
+
+        return ddl.ReadableParts().Any(part => part is AddColumn or ModifyColumn or RenameColumn)
+            || (after is not null && after.Schema.Columns.Any(IsNew));
     }
 
     // A change in statement format is a gap of the source already, whether or not it is skipped.

@@ -225,8 +225,8 @@ internal sealed partial class SyncCore
             throw new RunnerException(
                 DdlStep.UnloggedValuesCode,
                 $"{first} has reached \"{string.Join("; ", wait.Ddls)}\" at {wait.Position}, which other shards of "
-                + $"{wait.Target} have passed without it. The target cannot apply it to the rows of one shard. To "
-                + $"leave them as they are, run ao dm statement skip <task> -s <source>.{copy}")
+                + $"{wait.Target} have passed without it. The target cannot apply it to the rows of one shard."
+                + $"{copy} {DdlStep.HowToKeepValues}")
             {
                 Statement = wait.Position,
             };

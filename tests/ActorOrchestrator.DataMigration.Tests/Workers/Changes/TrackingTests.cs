@@ -70,6 +70,7 @@ public sealed class TrackingTests
         log.Replace(differs, "alter table t2 add b int");
         Assert.Equal("AO-DDL-5153", log.Stop().Code);
         log.Replace(differs, "");
+        Accept(log, "converted-values");
         log.Run();
 
         Assert.Equal("b,id,a", log.Columns("t2"));
@@ -83,6 +84,37 @@ public sealed class TrackingTests
         Assert.Equal("AO-WRK-4245", log.Stop().Code);
 
         log.Config = log.Config with { OwnSettings = log.Config.Settings with { FollowShards = false } };
+        log.Run();
+
+        Assert.Empty(log.Steps);
+    }
+
+    [Theory]
+    [InlineData("alter table t2 add b datetime default now()")]
+    [InlineData("alter table t2 rename column a to b")]
+    [InlineData("alter table t2 modify a smallint")]
+    [InlineData("create table _t2_gho like t2; alter table _t2_gho add b int not null;"
+        + "rename table t2 to _t2_del, _t2_gho to t2")]
+    public void A_column_change_of_a_shard_is_skipped_only_if_the_file_accepts_other_values(string sql)
+    {
+        var log = new ServerLog(ShardMode.Pessimistic);
+        log.Replace(log.Stop(["alter table t1 add c int", .. sql.Split(';')]), "");
+
+        RunnerException stop = log.Stop();
+        Assert.Equal("AO-WRK-4245", stop.Code);
+        Assert.Contains("accept: { up.t2: [converted-values] }", stop.Reason, StringComparison.Ordinal);
+        Accept(log, "converted-values");
+        log.Run();
+
+        Assert.Empty(log.Steps);
+    }
+
+    [Fact]
+    public void An_index_of_a_shard_is_skipped_without_a_line_in_the_file()
+    {
+        var log = new ServerLog(ShardMode.Pessimistic);
+        log.Replace(log.Stop("alter table t1 add c int", "alter table t2 add key (a)"), "");
+
         log.Run();
 
         Assert.Empty(log.Steps);
@@ -143,4 +175,12 @@ public sealed class TrackingTests
         Assert.Equal("AO-WRK-4234", Assert.Throws<RunnerException>(
             () => log.Steps[0].Plan($"CREATE TABLE t {there}", new(IsMariaDb: true), true)).Code);
     }
+
+    private static void Accept(ServerLog log, string kind) => log.Config = log.Config with
+    {
+        OwnSettings = log.Config.Settings with
+        {
+            Accept = ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty.Add("up.t2", [kind]),
+        },
+    };
 }
