@@ -26,7 +26,6 @@ internal sealed class RoundSender : IAsyncDisposable
 
     // Whether a request that was given up may still reach a broker before anything has replaced it.
     private bool _isInDoubt;
-    private int _handledRecreations;
 
     public RoundSender(
         SinkContext context, ClientOptions options, ProducerShelf shelf, SendWindow window, BatchEncoder encoder)
@@ -43,10 +42,6 @@ internal sealed class RoundSender : IAsyncDisposable
     public long AllowedBytes => _allowance.Bytes;
 
     private TopicKeeper Topics => _topics ??= new TopicKeeper(_context, _options);
-
-    /// <summary>librdkafka ignores the leaders of a recreated topic, because their epochs begin at 0 again, so only a
-    /// new producer can write to it. With a fence, the first failure replaces the producer anyway.</summary>
-    private bool IsProducerOutdated => !_options.HasFence && Topics.Recreations != _handledRecreations;
 
     /// <summary>Ends the producer, which must not send the rest when the feed has moved.</summary>
     public void Stop() => _stop.Cancel();
@@ -66,7 +61,10 @@ internal sealed class RoundSender : IAsyncDisposable
     {
         await _stop.CancelAsync().ConfigureAwait(false);
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (_isInDoubt && _producer is { } producer)
+
+        // librdkafka ignores the leaders of a recreated topic, because their epochs begin at 0 again, so only a new
+        // producer can write to it.
+        if (_isInDoubt && _topics?.HasFoundLoss is not true && _producer is { } producer)
         {
             _producer = null;
             await Blocking.RunAsync(() => _shelf.Keep(_context.Feed, producer, _context.Time)).ConfigureAwait(false);
@@ -108,12 +106,6 @@ internal sealed class RoundSender : IAsyncDisposable
 
     private async Task SendRoundAsync(QueuedBatch first, CancellationToken stop)
     {
-        if (IsProducerOutdated)
-        {
-            _handledRecreations = Topics.Recreations;
-            await CloseAsync().ConfigureAwait(false);
-        }
-
         var round = new Round(_window, _allowance, _options) { Caps = _caps, Throttled = _context.Throttled };
         if (!await TryAddAsync(round, first, stop).ConfigureAwait(false))
         {
@@ -151,7 +143,7 @@ internal sealed class RoundSender : IAsyncDisposable
     /// <summary>Adds batches to a round as they arrive. What the round misses at its end is in the next one.</summary>
     private async Task FollowAsync(Round round, long from, Task sending, CancellationToken stop)
     {
-        while (!round.IsClosed && !sending.IsCompleted && !IsProducerOutdated)
+        while (!round.IsClosed && !sending.IsCompleted)
         {
             Task changed = _window.Changed;
             if (_window.FirstPending(from) is not { } next)

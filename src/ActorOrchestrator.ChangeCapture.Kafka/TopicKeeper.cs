@@ -5,8 +5,8 @@ using Confluent.Kafka.Admin;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Creates the topics of a running feed if its file asks for that, and leaves a note when the cluster or a
-/// topic has another id than before: what was sent is gone then, and no write would tell. It also leaves a note when
+/// <summary>Creates the topics of a running feed if its file asks for that, and stops the feed when the cluster or a
+/// topic has another id than before: what was sent is gone then, and no write would tell. It leaves a note when
 /// outbox events go to a compacted topic.</summary>
 internal sealed class TopicKeeper : IAsyncDisposable
 {
@@ -24,7 +24,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
     private readonly SemaphoreSlim _isNew = new(1);
     private readonly Task _watching;
     private ImmutableSortedDictionary<string, string> _ids;
-    private int _recreations;
+    private volatile bool _hasFoundLoss;
 
     public TopicKeeper(SinkContext context, ClientOptions options)
     {
@@ -37,8 +37,8 @@ internal sealed class TopicKeeper : IAsyncDisposable
     public IEnumerable<string> Written =>
         _ids.Keys.Where(name => name is not Whole).Union(_written.Keys, StringComparer.Ordinal);
 
-    /// <summary>How often a topic or the cluster was found with another id.</summary>
-    public int Recreations => Volatile.Read(ref _recreations);
+    /// <summary>Whether a topic or the cluster was found with another id.</summary>
+    public bool HasFoundLoss => _hasFoundLoss;
 
     /// <summary>A topic whose last attempt has failed is looked for again: it may have been deleted.</summary>
     /// <exception cref="SinkException">One is missing, and cannot be created.</exception>
@@ -179,20 +179,26 @@ internal sealed class TopicKeeper : IAsyncDisposable
         {
             // An empty id is not known yet. The name stays, so that there is a topic to ask for.
             _ids = _ids.SetItems(_ids.Keys.Select(name => KeyValuePair.Create(name, name is Whole ? id : "")));
-            Note("The Kafka cluster id has changed, so earlier messages are missing.", "'*.*'");
+            ReportLoss("The Kafka cluster id has changed, so earlier messages are missing.", "'*.*'");
         }
 
         _ids = _ids.AddRange(Written.Take(Limits.WatchedTopics).Where(name => !_ids.ContainsKey(name))
             .Select(name => KeyValuePair.Create(name, "")));
         _context.Remember(_ids);
+        List<string> recreated = [];
         foreach (TopicDescription topic in
             await _cluster.DescribeAsync([.. Written.Take(Limits.WatchedTopics)], stop).ConfigureAwait(false))
         {
             if (topic.TopicId is { } made && (long)made.LeastSignificantBits is not 0 && Differs(topic.Name, $"{made}"))
             {
-                Note($"The topic {topic.Name} was deleted and recreated, so its earlier rows are gone.", "TABLE");
-                _eventTopics.TryRemove(topic.Name, out _);
+                recreated.Add(topic.Name);
             }
+        }
+
+        if (recreated is not [])
+        {
+            string names = string.Join(", ", recreated);
+            ReportLoss($"These topics were deleted and recreated, so their earlier rows are gone: {names}.", "TABLE");
         }
 
         _context.Remember(_ids);
@@ -204,11 +210,15 @@ internal sealed class TopicKeeper : IAsyncDisposable
         bool differs = _ids.TryGetValue(name, out string? former) && former is not ""
             && !former.Equals(id, StringComparison.Ordinal);
         _ids = _ids.SetItem(name, id);
-        Interlocked.Add(ref _recreations, differs ? 1 : 0);
         return differs;
     }
 
-    private void Note(string what, string tables) => _context.Note(NoteList.Dated(
-        new Finding("AO-CAP-8207", $"{what} Run `ao feed snapshot {_context.Feed} {tables}` to send the rows again."),
-        _context.Time.GetUtcNow()));
+    /// <summary>It must come before the new ids are remembered, or a crash in between would hide the loss.</summary>
+    private void ReportLoss(string what, string tables)
+    {
+        _hasFoundLoss = true;
+        _context.Lost(
+            $"{what} To send the rows again, run `ao feed snapshot {_context.Feed} {tables}`, and resume the feed. "
+            + "Or resume it with --from: an earlier time replays changes, and its own position only continues.");
+    }
 }

@@ -106,11 +106,6 @@ internal static class Errors
             "It is misspelled, the table does not exist yet, or the account cannot see it.",
             "Correct the rule, unless the table will be created later."),
         new(
-            "AO-CAP-8128",
-            "Rows were sent with an inexact table definition.",
-            "The feed started before a DDL, or a DDL was not logged. Names, types and values are those of the binlog.",
-            "If the schema of a message needs the former default, BOOLEAN or UUID, correct it at the consumer."),
-        new(
             "AO-CAP-8129",
             "A feed skips keys that contain the cluster's credentials.",
             "Its prefix covers an API token, or the sources, tasks and commands of migration below /dm/.",
@@ -129,7 +124,8 @@ internal static class Errors
             "AO-CAP-8132",
             "A feed waits because its code and the database have different names for a table.",
             "Only one of them has the new name, so the application would miss the table's changes.",
-            "Run the migration, and deploy a version that declares the new name and calls RemoveTable for the old one."),
+            "Run the migration, and deploy a version that declares the new name and calls RemoveTable for the old "
+                + "one."),
         new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
@@ -166,7 +162,7 @@ internal static class Errors
             "AO-CAP-8207",
             "The sink no longer has what the feed has sent.",
             "The Kafka cluster or a topic was deleted and recreated, or the brokers belong to another cluster.",
-            "Run `ao feed snapshot NAME TABLE` for the tables whose earlier rows a consumer needs."),
+            "Run `ao feed snapshot NAME TABLE` for the affected tables, and resume. Or resume with `--from`."),
         new(
             "AO-CAP-8208",
             "A topic may not suit the feed.",

@@ -14,6 +14,10 @@ internal sealed class RowEffects(FeedSpec spec, LoggedDdl statement, TableDefini
 
     private readonly DdlStatement[] _parts = statement.Head.Kind is DdlKind.AlterTable ? statement.Outline() ?? [] : [];
 
+    /// <summary>The key of a message has the names of its columns, so after a rename a row has another partition, and
+    /// compaction keeps its old record. The routes of an application go by the values alone.</summary>
+    private bool SendsKeyNames => !spec.HasTypedRoutes;
+
     /// <param name="steps">What the text of the statement says.</param>
     public ImmutableArray<TableStep> Complete(ImmutableArray<TableStep> steps) =>
         [.. steps.SelectMany(OfTables), .. OfAlteration()];
@@ -97,7 +101,8 @@ internal sealed class RowEffects(FeedSpec spec, LoggedDdl statement, TableDefini
         bool dropsPrimaryKey = _parts.Any(part => part is DropIndex { Index: IndexSchema.Primary });
         if (old is null)
         {
-            return dropsPrimaryKey || _parts.Any(part => part is ModifyColumn);
+            return dropsPrimaryKey || _parts.Any(part => part is ModifyColumn)
+                || (SendsKeyNames && Renames().Any());
         }
 
         ImmutableArray<string> configured = ConfiguredKeyOf(table, old);
@@ -111,6 +116,12 @@ internal sealed class RowEffects(FeedSpec spec, LoggedDdl statement, TableDefini
             return true;
         }
 
+        TableSchema? now = after?[_parts.OfType<RenameTable>().LastOrDefault()?.To ?? table];
+        if (SendsKeyNames && key.Any(name => IsRenamed(name.ToLowerInvariant(), old, now)))
+        {
+            return true;
+        }
+
         if (key is [] || !configured.IsEmpty)
         {
             return false;
@@ -118,10 +129,13 @@ internal sealed class RowEffects(FeedSpec spec, LoggedDdl statement, TableDefini
 
         IEnumerable<string> renamedKey =
             key.Select(name => Renames().FirstOrDefault(rename => AnyCase.Equals(rename.Old, name)).New ?? name);
-        return after?[_parts.OfType<RenameTable>().LastOrDefault()?.To ?? table] is { } now
-            ? !renamedKey.SequenceEqual(TableDefinitions.KeyOf(now), AnyCase)
-            : dropsPrimaryKey;
+        return now is null ? dropsPrimaryKey : !renamedKey.SequenceEqual(TableDefinitions.KeyOf(now), AnyCase);
     }
+
+    /// <summary>Other capitals are the same name to the server, but not in the key of a message.</summary>
+    private bool IsRenamed(string column, TableSchema old, TableSchema? now) => now is null
+        ? Renames().Any(rename => AnyCase.Equals(rename.Old, column))
+        : !string.Equals(old.Column(column)?.Spelled, now.Column(column)?.Spelled, StringComparison.Ordinal);
 
     /// <returns>None if messages have the table's own key.</returns>
     private ImmutableArray<string> ConfiguredKeyOf(QualifiedName table, TableSchema definition) =>

@@ -50,6 +50,9 @@ internal sealed class FeedSpec
 
     public bool HasWatermarks { get; init; }
 
+    /// <summary>Whether its sink maps rows to an application's types.</summary>
+    public bool HasTypedRoutes { get; private set; }
+
     /// <summary>Whether its messages say more of a column than the log does.</summary>
     public bool DescribesTables => Debezium is not null || Format is MessageFormat.CanalJson;
 
@@ -73,11 +76,12 @@ internal sealed class FeedSpec
     /// <summary>Every text about the feed passes it before it is stored, logged or returned.</summary>
     public Redactor Redactor { get; init; } = Redactor.None;
 
-    /// <summary>The same feed with a wider <see cref="Filter"/>, for its source.</summary>
-    public FeedSpec AlsoReading(ImmutableArray<string> tables)
+    /// <summary>The same feed with a wider <see cref="Filter"/>, for the source of a sink with typed routes.</summary>
+    public FeedSpec ForTypedRoutes(ImmutableArray<string> tables)
     {
         var wider = (FeedSpec)MemberwiseClone();
         wider.Filter = new TableFilter([.. Tables, .. tables]);
+        wider.HasTypedRoutes = true;
         return wider;
     }
 

@@ -35,6 +35,10 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>By which the sink notices that what it wrote to was made again; null for nothing.</summary>
     public ImmutableSortedDictionary<string, string>? SinkIds { get; init; }
 
+    /// <summary>Why the sink no longer has what was sent; null if it does. This stops the feed until an operator asks
+    /// for a snapshot or a position.</summary>
+    public string? SinkLoss { get; init; }
+
     /// <summary>Everything up to it has been read.</summary>
     public long ResolvedTs { get; init; }
 
@@ -104,6 +108,9 @@ internal sealed record Cursor
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool StartsOver { get; init; }
+
+    /// <summary>While it <see cref="StartsOver"/>, the tables that it had at the former position, as rules.</summary>
+    public ImmutableArray<string>? FormerTables { get; init; }
 
     /// <summary>Tables that the binlog has created, and that have had no rows, as rules; null for none.</summary>
     public ImmutableArray<string>? EmptyTables { get; init; }

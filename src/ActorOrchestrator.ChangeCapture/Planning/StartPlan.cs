@@ -10,6 +10,9 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// <summary>Turns what users have asked for since the last status into the checkpoint to start from. Pure.</summary>
 internal static class StartPlan
 {
+    /// <summary>A status has to fit into one value of etcd.</summary>
+    private const int MaxFormerTables = 2_000;
+
     /// <summary>The status that a processor takes over: an earlier feed of the same name leaves nothing.</summary>
     public static StatusRecord Inherit(StatusRecord? stored, FeedOrder order)
     {
@@ -58,7 +61,7 @@ internal static class StartPlan
 
             if (request.Restart)
             {
-                cursor = Restart(cursor, request);
+                cursor = Restart(request.Snapshot.IsEmpty ? cursor : WithFormerTables(cursor, spec), request);
                 status = status with { BehindSince = null };
             }
 
@@ -67,7 +70,7 @@ internal static class StartPlan
                 cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = request.Snapshot });
             }
 
-            status = status with { Notes = [] };
+            status = status with { Notes = [], SinkLoss = null };
         }
 
         bool isSame = FileOf(feed, status).Equals(status.Sent?.File, StringComparison.Ordinal);
@@ -131,6 +134,20 @@ internal static class StartPlan
             + "that a consumer should no longer have.");
         bool isWorthANote = status.Checkpoint.Ts > 0 && !string.Equals(rules, status.Rules, StringComparison.Ordinal);
         return (isWorthANote ? NoteList.Add(status, note) : status) with { Rules = rules };
+    }
+
+    /// <summary>A table that is dropped or renamed in the skipped part of the binlog needs a truncate too, but the
+    /// server no longer lists it.</summary>
+    private static Cursor WithFormerTables(Cursor cursor, FeedSpec spec)
+    {
+        if (!spec.SendsTruncates || cursor.Definitions is not { } known)
+        {
+            return cursor;
+        }
+
+        IEnumerable<string> tables = known.Tables.Keys.Where(spec.Filter.Passes).Select(one => $"{TableRule.Of(one)}");
+        IEnumerable<string> all = (cursor.FormerTables ?? []).Union(tables, StringComparer.Ordinal);
+        return cursor with { FormerTables = [.. all.Take(MaxFormerTables)] };
     }
 
     /// <summary>A snapshot of all tables makes those that wait needless. The column rules are compared with the server

@@ -116,6 +116,10 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             {
                 return;
             }
+            catch (OperationCanceledException) when (board.Status.SinkLoss is not null)
+            {
+                // The sink has ended the delivery. The next attempt fails with its reason.
+            }
             catch (Exception failure)
             {
                 Finding why = (failure as FeedException)?.Finding ?? new("AO-CAP-8305", failure.Message);
@@ -158,11 +162,17 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         await PrepareAsync(board, feed, spec, source, stop).ConfigureAwait(false);
         var topics = new TopicOwners(
             spec, TopicOwners.AreNeeded(spec) ? await source.TablesAsync(stop).ConfigureAwait(false) : []);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl)
         {
             Identity = (feed.Id, board.Status.RequestDone),
             Ids = board.Status.SinkIds,
             Remember = ids => board.Change(status => status with { SinkIds = ids }),
+            Lost = reason =>
+            {
+                board.Change(status => status with { SinkLoss = reason });
+                CaptureScope.Cancel(ending);
+            },
             Note = note => Note(board, note),
             Retries = why => _journal.SinkFailed(spec.Redactor.Redact(why)),
             Uses = client => scope.Log.SinkUses(order.Name, client),
@@ -182,7 +192,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
 
             var writer = new SinkWriter(scope, context, sink, board, StartPlan.FileOf(feed, board.Status));
             _delivery = new Delivery(scope, spec, writer, board, topics, () => _stored);
-            await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
+            await _delivery.RunAsync(source, ending.Token, abort).ConfigureAwait(false);
             _reviewedFor = writer.Handlers?.Schema?.NewStatement;
         }
     }
@@ -256,6 +266,11 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         if (old.Position is { } given && !given.Equals(start.Position, StringComparison.Ordinal))
         {
             scope.Log.PositionGivenUp(order.Name, given);
+        }
+
+        if (board.Status.SinkLoss is { } loss)
+        {
+            throw new FeedException("AO-CAP-8207", loss);
         }
 
         if (start.Gaps is { } gaps)

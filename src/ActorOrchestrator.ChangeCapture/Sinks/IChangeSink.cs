@@ -163,6 +163,9 @@ public sealed class SinkContext
 
     internal Action<ImmutableSortedDictionary<string, string>> Remember { get; init; } = static _ => { };
 
+    /// <summary>Stops the feed, because what it has sent is gone. Takes the reason and the remedy.</summary>
+    internal Action<string> Lost { get; init; } = static _ => { };
+
     /// <summary>Takes what does not stop the feed, but should be known.</summary>
     internal Action<Finding> Note { get; init; } = static _ => { };
 

@@ -228,24 +228,24 @@ public sealed class KafkaCauseTests
     }
 
     [Theory]
-    [InlineData("first", "The topic f.shop.t was deleted and recreated")]
+    [InlineData("first", "deleted and recreated, so their earlier rows are gone: f.shop.t.")]
     [InlineData("second", "The Kafka cluster id has changed")]
-    public async Task A_topic_or_cluster_that_was_made_again_leaves_one_note(string cluster, string note)
+    public async Task A_topic_or_cluster_that_was_made_again_is_reported_once(string cluster, string reason)
     {
         await using var rig = new KafkaRig();
         IChangeSink sink = rig.Open();
         await RepeatAsync(sink, Row(1, "a"));
         await RealTime.UntilAsync(() => rig.KnownIds is 2);
         await rig.CloseAsync(sink);
-        Assert.Empty(rig.Notes);
+        Assert.Empty(rig.Losses);
 
         rig.Broker.With(state => (state.Create("f.shop.t"), state.ClusterId = cluster));
         sink = rig.Open();
-        await RealTime.UntilAsync(() => !rig.Notes.IsEmpty);
+        await RealTime.UntilAsync(() => !rig.Losses.IsEmpty);
         await RepeatAsync(sink, Row(1, "b"), Row(1, "b", "u"));
         await RealTime.UntilAsync(() => rig.KnownIds is 3);
 
-        Assert.StartsWith($"AO-CAP-8207  {note}", Assert.Single(rig.Notes), StringComparison.Ordinal);
+        Assert.Contains(reason, Assert.Single(rig.Losses), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -19,6 +19,8 @@ internal sealed class KafkaRig : IAsyncDisposable
 
     public ConcurrentQueue<string> Notes { get; } = new();
 
+    public ConcurrentQueue<string> Losses { get; } = new();
+
     public ConcurrentQueue<string> Log { get; } = new();
 
     public ConcurrentQueue<TimeSpan> Throttles { get; } = new();
@@ -70,6 +72,7 @@ internal sealed class KafkaRig : IAsyncDisposable
         {
             Ids = _ids,
             Remember = ids => _ids = ids,
+            Lost = Losses.Enqueue,
             Note = note => Notes.Enqueue($"{note}"),
             Retries = why => Log.Enqueue($"{why}"),
             Uses = Log.Enqueue,

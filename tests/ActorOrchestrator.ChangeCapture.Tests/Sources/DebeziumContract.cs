@@ -136,7 +136,7 @@ public sealed class DebeziumContract(FeedServer fixture) : IClassFixture<FeedSer
     }
 
     [Fact]
-    public async Task Rows_before_a_statement_that_the_server_has_executed_already_are_sent_with_a_note()
+    public async Task Rows_whose_definition_is_unknown_stop_the_feed_until_it_accepts_the_present_one()
     {
         await Server.ExecuteAsync(
             "CREATE DATABASE l; CREATE TABLE l.t (id INT PRIMARY KEY, a INT DEFAULT 4, b DECIMAL(3,1))");
@@ -144,15 +144,27 @@ public sealed class DebeziumContract(FeedServer fixture) : IClassFixture<FeedSer
         await Server.ExecuteAsync("INSERT l.t VALUES (1, 2, 3); ALTER TABLE l.t DROP b; INSERT l.t VALUES (2, 2)");
         await using Receiver hook = await Receiver.StartAsync();
 
-        await using Rig rig = await StartAsync(
-            hook, "database.include.list: l, snapshot.mode: no_data, include.schema.changes: false",
-            $"start: '{start}'");
+        string file = $"{Rig.Source(Server)}start: '{start}'\ndebezium: {{ topic.prefix: p, database.include.list: l, "
+            + "snapshot.mode: no_data, include.schema.changes: false }\n";
+        string sink = $"sink: {{ type: http, url: '{hook.Url}' }}";
+        const string Truncates = "accept: { l.t: [truncates] }\n";
+        const string Line = "accept: { l.t: [truncates, inexact-values] }";
 
-        FeedView feed = await rig.UntilAsync(feed => feed.Changes is 2);
+        await using Rig rig = await Rig.StartAsync(null);
+        Assert.Contains(
+            await rig.CheckAsync(file + Truncates), one => one.Reason.EndsWith(Line, StringComparison.Ordinal));
+        await rig.ApplyAsync(file + Truncates + sink);
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || feed.Changes > 0);
+        Assert.EndsWith(Line, feed.Reason, StringComparison.Ordinal);
+        Assert.Empty(hook.Entries);
+        await rig.ApplyAsync($"{file}{Line}\n{sink}");
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        feed = await rig.UntilAsync(feed => feed.Changes is 2);
         Assert.Equal(
             "4 {id:1,a:2,b:Hg==}|4 {id:2,a:2}",
             Story(hook.Entries, "value.schema.fields.1.fields.1.default value.payload.after"));
-        Assert.StartsWith("AO-CAP-8128", Assert.Single(feed.Notes), StringComparison.Ordinal);
+        Assert.Empty(feed.Notes);
     }
 
     [Fact]

@@ -103,6 +103,48 @@ public sealed class GapContract(PlainServer fixture, ITestOutputHelper output) :
         Assert.True(sent[2].Ts < sent[3].Ts && sent[4].Ts < sent[5].Ts);
     }
 
+    [Fact]
+    public async Task A_restart_with_a_snapshot_truncates_a_table_that_was_dropped_in_the_skipped_binlog()
+    {
+        await using Rig rig = await Rig.StartAsync($"{await CreateAsync("gone", "DO 0")}truncate: true");
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("DROP TABLE gone.c");
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
+        await rig.LiveAsync();
+
+        Assert.Equal(["Truncate c ", "Truncate p ", "Snapshot p 1"], rig.Consumer.Story[2..]);
+    }
+
+    [Fact]
+    public async Task A_sink_that_has_lost_its_messages_stops_an_idle_feed_until_a_snapshot_is_requested()
+    {
+        var consumer = new Consumer();
+        SinkContext? sink = null;
+        await using Rig rig = await Rig.StartAsync(
+            $"{await CreateAsync("lost", "DO 0")}sink: {{ type: losing }}",
+            capture => capture.AddSink("losing", (_, context) =>
+            {
+                sink = context;
+                return consumer;
+            }));
+        await rig.LiveAsync();
+
+        sink!.Lost("The topic is gone.");
+        FeedView failed = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
+        Assert.Equal(("AO-CAP-8207", "The topic is gone."), (failed.Code, failed.Reason));
+        await Server.ExecuteAsync("INSERT lost.c VALUES (2, 1)");
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        failed = await rig.UntilAsync(feed => feed.State is FeedState.Failed or FeedState.Normal);
+        Assert.Equal("AO-CAP-8207", failed.Code);
+
+        await rig.Feeds.SnapshotAsync(Rig.Feed, ["lost.p"]);
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        await rig.UntilAsync(feed => feed.Changes is 4);
+        Assert.Equal(["Insert c 2,1", "Snapshot p 1"], consumer.Story[2..].Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("--binlog-row-metadata=MINIMAL")]
     [InlineData(FeedServer.Full)]

@@ -25,6 +25,9 @@ public sealed class RowEffectTests
     [InlineData("t", "DROP id, ADD PRIMARY KEY (a)")]
     [InlineData("t", "DROP id, ADD id INT PRIMARY KEY AUTO_INCREMENT")]
     [InlineData("t", "RENAME COLUMN id TO a, RENAME COLUMN a TO id")]
+    [InlineData("t", "RENAME COLUMN id TO t_id")]
+    [InlineData("t", "CHANGE id t_id INT")]
+    [InlineData("t", "CHANGE id ID INT")]
     [InlineData("t", "MODIFY id VARCHAR(36)")]
     [InlineData("t", "MODIFY id DECIMAL(12, 2)")]
     [InlineData("t", "MODIFY id INT AUTO_INCREMENT")]
@@ -74,7 +77,7 @@ public sealed class RowEffectTests
     }
 
     [Theory]
-    [InlineData("ALTER TABLE t MODIFY id BIGINT; ALTER TABLE t CHANGE id t_id BIGINT; ALTER TABLE t DROP b")]
+    [InlineData("ALTER TABLE t MODIFY id BIGINT; ALTER TABLE t CHANGE a t_a BIGINT; ALTER TABLE t DROP b")]
     [InlineData("ALTER TABLE t DROP PRIMARY KEY, ADD PRIMARY KEY (id)")]
     [InlineData("ALTER TABLE serial MODIFY id BIGINT AUTO_INCREMENT NOT NULL; ALTER TABLE serial MODIFY id BIGINT")]
     [InlineData("ALTER TABLE coded MODIFY id VARCHAR(40) COLLATE utf8mb4_bin")]

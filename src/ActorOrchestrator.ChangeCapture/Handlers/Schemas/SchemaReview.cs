@@ -69,7 +69,7 @@ internal sealed class SchemaReview
     }
 
     /// <summary>The feed with the former names of its renamed tables.</summary>
-    public FeedSpec SpecOfSource => _spec.AlsoReading(_history.Renamed);
+    public FeedSpec SpecOfSource => _spec.ForTypedRoutes(_history.Renamed);
 
     /// <summary>What the status and the log say of the review.</summary>
     public IEnumerable<Finding> Warnings

@@ -34,6 +34,13 @@ internal sealed class LogTables
 
     public static QualifiedName NameOf(TableMap map) => new(map.Schema, map.Name);
 
+    public static FeedException Inexact(FeedSpec spec, Gap[] gaps) => Gap.Stop(
+        spec, gaps,
+        $"Changes of {Gap.Names(gaps)} may be sent with other values, because the table's definition at that position "
+        + "is unknown. The binlog has names and types, but defaults, BOOLEAN and UUID would be as the table has them "
+        + "now. If the account lacks SELECT on the table, grant it. Otherwise start after the table's last DDL, with "
+        + "a snapshot.");
+
     public bool Wants(TableMap map) => _maps[map] is not null;
 
     /// <summary>Whether the server has to be asked before the rows of a map can be read.</summary>
@@ -41,6 +48,9 @@ internal sealed class LogTables
 
     /// <summary>Whether nothing tells the names of its columns, although the server was asked.</summary>
     public bool IsUndecodable(TableMap map) => IsUnknown(map) && !LoggedDefinition.HasNames(map) && !IsSequence(map);
+
+    /// <summary>Whether the binlog names its columns, but the feed needs more and the server could not tell.</summary>
+    public bool IsInexact(TableMap map) => IsUnknown(map) && LoggedDefinition.HasNames(map) && !IsSequence(map);
 
     /// <summary>For an unknown table: whether the server has already executed a later statement on it.</summary>
     public bool IsChangedLater(QualifiedName table) => _asked.GetValueOrDefault(table) is { IsChangedLater: true };
@@ -87,12 +97,12 @@ internal sealed class LogTables
     }
 
     /// <returns>Null unless the feed has the table, and all that it needs to read these rows.</returns>
-    public LogTable? Known(TableMap map) => IsUnknown(map) ? null : Of(map, static _ => { });
+    public LogTable? Known(TableMap map) => IsUnknown(map) ? null : Of(map);
 
     /// <param name="map">Of rows that are not undecodable.</param>
-    /// <param name="note">Takes what the messages will lack.</param>
     /// <returns>Null for a table that the feed leaves out, and for a sequence.</returns>
-    public LogTable? Of(TableMap map, Action<Finding> note)
+    /// <exception cref="FeedException">AO-CAP-8119: the rows need a definition that is unknown.</exception>
+    public LogTable? Of(TableMap map)
     {
         Entry? entry = _maps[map];
         if (entry is null || IsCurrent(entry))
@@ -108,7 +118,7 @@ internal sealed class LogTables
 
         if (entry.Table is null || !ReferenceEquals(entry.Definition, definition))
         {
-            entry.Table = new LogTable(map, definition ?? Substitute(map, note), _rules, _spec.NeedsDefinitions);
+            entry.Table = new LogTable(map, definition ?? Substitute(map), _rules, _spec.NeedsDefinitions);
         }
 
         NoteExisting(NameOf(map));
@@ -128,14 +138,11 @@ internal sealed class LogTables
     private TableSchema? FittingDefinition(TableMap map) =>
         Definitions?[NameOf(map)] is { } known && LoggedDefinition.Fits(known, map) ? known : null;
 
-    private TableSchema? Substitute(TableMap map, Action<Finding> note)
+    private TableSchema? Substitute(TableMap map)
     {
-        if (_spec.NeedsDefinitions)
+        if (_spec.NeedsDefinitions && Gap.In(_spec, [NameOf(map)], GapKinds.InexactValues) is [_] gaps)
         {
-            note(new Finding(
-                "AO-CAP-8128",
-                $"Rows of {map} were sent without knowing the table's definition at their time. Their names and types "
-                + "are from the binlog; defaults, BOOLEAN and UUID are as the table has them now."));
+            throw Inexact(_spec, gaps);
         }
 
         return _asked.GetValueOrDefault(NameOf(map))?.Present;

@@ -71,7 +71,9 @@ internal sealed class LogWindow
     {
         // The consumers of a connector get a truncate only for a TRUNCATE.
         bool truncates = Cursor.StartsOver && _spec is { SendsTruncates: true, Debezium: null };
-        Cursor = Cursor with { StartsOver = false };
+        IEnumerable<QualifiedName> former = (Cursor.FormerTables ?? []).Select(TableRule.Parse)
+            .Select(rule => new QualifiedName(rule.Schema.Text, rule.Table.Text));
+        Cursor = Cursor with { StartsOver = false, FormerTables = null };
         if (!truncates)
         {
             return new Piece([], Cursor, null);
@@ -80,7 +82,7 @@ internal sealed class LogWindow
         ChangeOrigin origin = OriginAt(Cursor.Ts, now, Read.Position);
         Change[] changes =
         [
-            .. Gap.In(_spec, tables, GapKinds.Truncates).Select((gap, at) =>
+            .. Gap.In(_spec, tables.Concat(former), GapKinds.Truncates).Select((gap, at) =>
                 new Change(ChangeKind.Truncate, new(gap.Table.Schema, gap.Table.Table, [], []), null, null, origin)
                 {
                     Number = at,
@@ -263,8 +265,7 @@ internal sealed class LogWindow
         _empty.Remove(LogTables.NameOf(rows.Table));
         try
         {
-            if (!Sends(rows) || SkipIfUndecodable(rows)
-                || Tables.Of(rows.Table, note => _notes = _notes.Add(note)) is not { } table)
+            if (!Sends(rows) || SkipIfUndecodable(rows) || Tables.Of(rows.Table) is not { } table)
             {
                 return;
             }

@@ -61,6 +61,7 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
         var keeper = new DefinitionKeeper(context, host.Source, tables);
         await keeper.OpenAsync(Server, Place, stop).ConfigureAwait(false);
         HashSet<QualifiedName> undecodable = [];
+        HashSet<QualifiedName> inexact = [];
         var dialect = LogDialect.Of(Server.Server);
         BinlogClient client = await LogHistory.ScanAsync(Server, Place, stop).ConfigureAwait(false);
         await using (client.ConfigureAwait(false))
@@ -84,14 +85,27 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
                     {
                         undecodable.Add(LogTables.NameOf(rows.Table));
                     }
+                    else if (tables.IsInexact(rows.Table))
+                    {
+                        inexact.Add(LogTables.NameOf(rows.Table));
+                    }
                 }
             }
         }
 
         const string Advice = "Choose a start after the table's last DDL, or start with a snapshot instead.";
-        return Gap.In(context.Spec, undecodable, GapKinds.UnloggedChanges) is [_, ..] gaps
-            ? [Gap.Stop(context.Spec, gaps, $"{SkippedRows.Undecodable(Gap.Names(gaps))} {Advice}").Finding]
-            : [];
+        List<Finding> found = [];
+        if (Gap.In(context.Spec, undecodable, GapKinds.UnloggedChanges) is [_, ..] gaps)
+        {
+            found.Add(Gap.Stop(context.Spec, gaps, $"{SkippedRows.Undecodable(Gap.Names(gaps))} {Advice}").Finding);
+        }
+
+        if (Gap.In(context.Spec, inexact, GapKinds.InexactValues) is [_, ..] values)
+        {
+            found.Add(LogTables.Inexact(context.Spec, values).Finding);
+        }
+
+        return [.. found];
     }
 
     private bool IsReadable(TableRule rule) => rule.IsNot || host.Source.State.Grants.Has(
