@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -32,7 +33,7 @@ internal static class ProtoJson
         try
         {
             var request = JsonNode.Parse(Encoding.UTF8.GetString(json));
-            RemoveUnknownFields(request, empty.Descriptor);
+            Normalize(request, empty.Descriptor);
             return JsonParser.Default.Parse(request?.ToJsonString() ?? "null", empty.Descriptor);
         }
         catch (Exception invalid) when (invalid is InvalidProtocolBufferException or InvalidJsonException
@@ -51,7 +52,7 @@ internal static class ProtoJson
 
     // etcd ignores unknown fields. If the parser ignored them, it would also take a misspelled name of an enum for
     // the default, and a transaction would compare something else.
-    private static void RemoveUnknownFields(JsonNode? node, MessageDescriptor type)
+    private static void Normalize(JsonNode? node, MessageDescriptor type)
     {
         foreach (JsonObject message in (node as JsonArray)?.OfType<JsonObject>() ?? new[] { node }.OfType<JsonObject>())
         {
@@ -66,7 +67,13 @@ internal static class ProtoJson
                 }
                 else if (field.FieldType is FieldType.Message)
                 {
-                    RemoveUnknownFields(value, field.MessageType);
+                    Normalize(value, field.MessageType);
+                }
+                else if (field.FieldType is FieldType.Int64 or FieldType.UInt64
+                    && Int128.TryParse(value.ToJsonString(), CultureInfo.InvariantCulture, out _))
+                {
+                    // The parser reads a number as a double, which would round the id of a lease. A text is exact.
+                    message[name] = value.ToJsonString();
                 }
             }
         }
