@@ -11,6 +11,8 @@ internal static class HoconFile
 {
     public const string Root = "actororchestrator";
 
+    private const int MaxSubstitutions = 100;
+
     private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
@@ -34,6 +36,7 @@ internal static class HoconFile
         {
             // Akka's parser overlooks a sign that is the last letter.
             string text = File.ReadAllText(file, StrictUtf8) + "\n";
+            HoconBrackets.Check(text);
             OptionNode[] nodes = [.. Nodes(ConfigurationFactory.ParseString(text, RefuseInclude), source)];
             RequireSection(nodes, orchestrator, source, faults);
             return [.. OptionNode.Lines(nodes, orchestrator, reactors)];
@@ -56,8 +59,21 @@ internal static class HoconFile
     private static IEnumerable<OptionNode> Nodes(HoconValue? section, OptionSource source) =>
         from item in section?.GetObject()?.Items ?? []
         select new OptionNode(
-            item.Key, item.Value.GetString(), source,
+            item.Key, RequireNoCycle(item.Value).GetString(), source,
             item.Value.IsArray() ? [new OptionNode("0", null, source, [])] : Nodes(item.Value, source));
+
+    // Akka follows substitutions without a limit, and a stack overflow cannot be caught.
+    private static HoconValue RequireNoCycle(HoconValue value, int depth = 0)
+    {
+        foreach (HoconSubstitution next in value.Values.OfType<HoconSubstitution>())
+        {
+            _ = depth < MaxSubstitutions
+                ? RequireNoCycle(next.ResolvedValue, depth + 1)
+                : throw new FormatException($"The substitution ${{{next.Path}}} refers to itself.");
+        }
+
+        return value;
+    }
 
     private static HoconRoot RefuseInclude(string file) =>
         throw new FormatException("It has an include, which is not read. Pass both files to WithHocon.");

@@ -19,6 +19,13 @@ public sealed class HoconFileTests : IDisposable
     [InlineData("include \"b.conf\"", "It has an include, which is not read.")]
     [InlineData("a = ${b}", "Unresolved substitution")]
     [InlineData("a = 1\nb = m\uFFFFller", "It is not UTF-8. Save it as UTF-8.")]
+    [InlineData("a {\n x = [1, 2\n}", "Line 3 has an unexpected }.")]
+    [InlineData("a = [x@y]", "Line 1 has an unexpected @.")]
+    [InlineData("a = [x = 1]", "Line 1 has an unexpected =.")]
+    [InlineData("a { b = 1 }\n}\nactororchestrator.bank.session-ttl = 1s", "Line 2 has an unexpected }.")]
+    [InlineData("actororchestrator.bank { }\nb {", "The { in line 2 is not closed.")]
+    [InlineData("actororchestrator.bank.a = ${actororchestrator.bank.a}", "The substitution ${actoror")]
+    [InlineData("a = ${b}\nb = ${a}", "The substitution ${")]
     public void A_mistake_is_told_with_its_file(string text, string expected)
     {
         OptionFault fault = Assert.Single(Read(text));
@@ -26,6 +33,16 @@ public sealed class HoconFileTests : IDisposable
         Assert.Equal("AO-CFG-0007", fault.Code);
         Assert.Contains($"a.conf cannot be read: {expected}", fault.Text, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Brackets_in_texts_and_comments_and_sections_in_lists_are_no_mistake() => Assert.Empty(Read(""""
+        # }
+        a = 1 // [
+        list = [ "x@y]", "\"}", ${a}, { b : "=" }, [ 1, 2 ] ] # :
+        long = """ }
+          " ] """
+        actororchestrator.bank { }
+        """"));
 
     [Theory]
     [InlineData("utf-8")]
