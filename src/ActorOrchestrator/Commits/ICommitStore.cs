@@ -19,7 +19,13 @@ internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
 
     public CallOptions Call { get; init; } = new() { Repeat = RepeatRule.Idempotent };
 
-    public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Call);
+    /// <summary>Null for a writer that starts only after its session has checked the release.</summary>
+    public ReleaseClient? Release { get; init; }
+
+    public ValueTask<TxnResponse> TxnAsync(TxnRequest request) =>
+        Release?.RequireAsync() is { IsCompletedSuccessfully: false } check
+            ? TxnAfterAsync(check, request)
+            : etcd.Kv.TxnAsync(request, Call);
 
     public async ValueTask<StatusResponse> StatusAsync()
     {
@@ -37,5 +43,11 @@ internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
 
             throw;
         }
+    }
+
+    private async ValueTask<TxnResponse> TxnAfterAsync(Task check, TxnRequest request)
+    {
+        await check.ConfigureAwait(false);
+        return await etcd.Kv.TxnAsync(request, Call).ConfigureAwait(false);
     }
 }

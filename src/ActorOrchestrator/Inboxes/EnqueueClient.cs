@@ -351,6 +351,13 @@ internal sealed class EnqueueClient(
 
         public void Fail(Exception failure)
         {
+            if (failure is JobException { Code: ReleaseClient.RefusedCode })
+            {
+                // The request has not left this process.
+                Done.TrySetException(failure);
+                return;
+            }
+
             // etcd may apply the request that fills it, and still answer that it is full.
             bool isFull = !IsInFlight && failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace);
             string code = isFull ? "AO-JOB-0330" : "AO-JOB-0305";

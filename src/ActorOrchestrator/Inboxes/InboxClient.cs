@@ -40,9 +40,10 @@ internal sealed class InboxClient(
 
     public static InboxClient Create(
         IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, OrchestratorOptions limits,
-        TaskCreationOptions continuations)
+        TaskCreationOptions continuations, ReleaseClient release)
     {
-        var sender = new EnqueueClient(new EtcdCommitStore(etcd), layout, time, limits, continuations);
+        var store = new EtcdCommitStore(etcd) { Release = release };
+        var sender = new EnqueueClient(store, layout, time, limits, continuations);
         return new InboxClient(etcd, layout, time, encoder, sender);
     }
 

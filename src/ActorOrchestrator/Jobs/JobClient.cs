@@ -26,6 +26,7 @@ public sealed class JobClient
     private readonly JobKeys _keys;
     private readonly JobTxns _txns;
     private readonly JobListClient _lists;
+    private readonly ReleaseClient _release;
     private readonly SharedTxnClient _shared;
     private readonly TaskCreationOptions _continuations;
 
@@ -45,10 +46,12 @@ public sealed class JobClient
         ArgumentNullException.ThrowIfNull(etcd);
         ArgumentNullException.ThrowIfNull(root);
         _etcd = etcd;
-        _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
+        var reserved = new ReservedKeys(root, reservedPath);
+        _keys = new JobKeys(reserved.Root);
         _txns = new JobTxns(_keys);
         _lists = new JobListClient(etcd, _keys);
-        _shared = new SharedTxnClient(new EtcdCommitStore(etcd), _keys.PutMarker, continuations);
+        _release = new ReleaseClient(etcd, reserved);
+        _shared = new SharedTxnClient(new EtcdCommitStore(etcd) { Release = _release }, _keys.PutMarker, continuations);
         _continuations = continuations;
     }
 
@@ -432,14 +435,14 @@ public sealed class JobClient
 
     internal static InboxClient InboxesOf(OrchestratorSetting setting) => InboxClient.Create(
         setting.Etcd, new JobInboxLayout(new JobKeys(setting.Reserved.Root)), setting.Time, setting.Encoder,
-        setting.Options, setting.Continuations);
+        setting.Options, setting.Continuations, new ReleaseClient(setting.Etcd, setting.Reserved));
 
     private InboxClient MakeInboxClient()
     {
         TimeProvider time = (_etcd as EtcdClient)?.Time ?? new EtcdClientOptions().Time;
         var encoder = new MessageEncoder(RandomNumberGenerator.GetInt32(int.MaxValue));
         return InboxClient.Create(
-            _etcd, new JobInboxLayout(_keys), time, encoder, new OrchestratorOptions(), _continuations);
+            _etcd, new JobInboxLayout(_keys), time, encoder, new OrchestratorOptions(), _continuations, _release);
     }
 
     private Task<JobStatus?> ReadStatusAsync(string kind, string id, CancellationToken cancel) =>

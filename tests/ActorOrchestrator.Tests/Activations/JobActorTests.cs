@@ -185,7 +185,8 @@ public sealed class JobActorTests
     public async Task Health_warns_before_the_quota_and_names_compaction()
     {
         await using JobService service = await JobService.StartAsync(
-            o => Adder.AddTo(o), server: new EtcdServerOptions { QuotaBackendBytes = 4 << 20, AutoCompactionRetention = 0 });
+            o => Adder.AddTo(o),
+            server: new EtcdServerOptions { QuotaBackendBytes = 4 << 20, AutoCompactionRetention = 0 });
         for (int i = 0; i < 7; i++)
         {
             await service.Etcd.Kv.PutAsync("/history", new string('x', 500_000));

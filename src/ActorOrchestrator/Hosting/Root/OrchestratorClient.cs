@@ -1,4 +1,5 @@
 using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Runtime;
@@ -51,7 +52,8 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         try
         {
             CancellationToken stop = _stopping.Token;
-            read = await ReleaseClient.RecordAsync(setting, stop).ConfigureAwait(false) is { } refusal
+            var release = new ReleaseClient(setting.Etcd, setting.Reserved);
+            read = await release.RecordAsync(stop).ConfigureAwait(false) is { } refusal
                 ? new SchemaRead(query, "") { ReleaseRefusal = refusal }
                 : await SchemaClient.ReadAsync(setting, query, leases, stop).ConfigureAwait(false);
         }

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Hosting.Root;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Hosting.Root;

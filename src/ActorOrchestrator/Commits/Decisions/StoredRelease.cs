@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Google.Protobuf;
 
-namespace ActorOrchestrator.Hosting.Root;
+namespace ActorOrchestrator.Commits;
 
 /// <summary>Which releases of this library have written to a store, and can read it. Pure.</summary>
 /// <remarks>A release cannot know what later ones will store. So each writer says which release can still read its
