@@ -104,10 +104,15 @@ public sealed class KafkaOrderTests
         rig.Broker.With(state => state.Topics["f.shop.t"] = topic with { Partitions = 5 });
         await RealTime.UntilAsync(WriteMoreAsync, () => "The last partition has no record.");
 
+        // The new count can arrive when one old partition has its part of a batch, and the other has not. A key that
+        // moves from the second to the first then follows later messages of other keys, once.
         Assert.Equal(rows, rig.Story.Length);
         Assert.All(
             rig.Broker.Records.Zip(rig.Story).GroupBy(one => one.First.Partition, one => one.Second),
-            arrivals => Assert.Equal(arrivals.Order(StringComparer.Ordinal), arrivals));
+            arrivals => Assert.InRange(StepsBack(arrivals), 0, arrivals.Key < topic.Partitions ? 1 : 0));
+
+        static int StepsBack(IEnumerable<string> arrivals) =>
+            arrivals.Zip(arrivals.Skip(1)).Count(pair => string.CompareOrdinal(pair.First, pair.Second) >= 0);
 
         async Task<bool> WriteMoreAsync()
         {
