@@ -3,7 +3,7 @@ rem usage: build.cmd [target...]      targets: build.cmd help
 setlocal
 where dotnet >nul 2>nul
 if errorlevel 1 (
-    echo The .NET 10 SDK is missing: install it from https://dot.net, then run this again. 1>&2
+    echo The .NET 11 SDK is missing: install it from https://dot.net, then run this again. 1>&2
     exit /b 1
 )
 pushd "%~dp0"

@@ -22,7 +22,7 @@ const string Help = """
         --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
-                            jobs durable, jobs scale, entities, migration, mysql or capture with the rows wanted
+                            jobs durable, jobs scale, entities, migration, mysql, capture or wide with the rows wanted
       pack                  packs all packages into artifacts/packages; with --library, those of the library
       docs                  builds the manual and the API reference as a web site in artifacts/site
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
@@ -32,7 +32,7 @@ const string Help = """
       restore, help
     """;
 
-string program = Path.Combine(Ao, "bin", "Debug", "net10.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
+string program = Path.Combine(Ao, "bin", "Debug", "net11.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
 string dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 bool fix = false, interrupted = false, isLibrary = false;
 string? runtime = null;
@@ -144,7 +144,7 @@ int BuildTests()
     }
 
     IEnumerable<string> tests = Directory.GetDirectories("tests", "*.Tests")
-        .Select(folder => Path.Combine(folder, "bin", "Debug", "net10.0", $"{Path.GetFileName(folder)}.dll"));
+        .Select(folder => Path.Combine(folder, "bin", "Debug", "net11.0", $"{Path.GetFileName(folder)}.dll"));
     return IsBuilt(Runner, [program, .. tests]) ? 0 : Stamping([Ao, Runner], Restore, () => Compiling(Solution));
 }
 
@@ -158,7 +158,7 @@ bool IsBuilt(string project, params string[] outputs)
 
 // By a plain dotnet build, whose assemblies are not optimized.
 bool WasCompiledAfter(string stamp) => Directory.GetDirectories("src")
-    .Select(project => Path.Combine(project, "obj", "Debug", "net10.0"))
+    .Select(project => Path.Combine(project, "obj", "Debug", "net11.0"))
     .Where(Directory.Exists)
     .SelectMany(folder => Directory.GetFiles(folder, "*.dll"))
     .Any(assembly => File.GetLastWriteTimeUtc(assembly) > File.GetLastWriteTimeUtc(stamp));
@@ -200,7 +200,7 @@ int Run()
 
 int Bench()
 {
-    if (passedOn is ["mysql" or "entities", ..])
+    if (passedOn is ["mysql" or "entities" or "wide", ..])
     {
         // As in ao: threads that spin take their time from the servers on the same cores.
         Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
@@ -225,7 +225,7 @@ int BuildRunner() => MsBuild("Building the test runner", Runner, "-restore", "-p
 int Install() => CallRunner("install");
 int Prepare() => CallRunner("prepare");
 int Test() => CallRunner("run");
-int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", verb, .. selection]);
+int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net11.0/Runner.dll", verb, .. selection]);
 
 int Pack() => Release("artifacts/packages", "pack", isLibrary ? Library : "src/Packages.proj");
 
@@ -252,7 +252,7 @@ int Release(string folder, params string[] command)
     if (!HasPage())
     {
         Say("Left out: the dashboard's web page, in ao and in ActorOrchestrator.Web. Building it needs Node.js "
-            + "20.19 or later and npm. Everything else is complete, including the HTTP API.");
+            + "26 or later and npm. Everything else is complete, including the HTTP API.");
     }
 
     return Say($"The result is in {folder}.");
@@ -267,7 +267,7 @@ int Format()
         () => Dotnet(["format", "whitespace", "--folder", "--exclude", "**/bin", "**/obj", .. verify]),
         () => fix ? Dotnet("format", "style", Solution, "--no-restore") : 0,
         () => OnPath("node") ? Start(["node", $"{Web}/Page/build.mjs", fix ? "--fix" : "--check"])
-            : Fail("The page cannot be checked: install Node.js 20.19 or later."));
+            : Fail("The page cannot be checked: install Node.js 26 or later."));
 }
 
 bool OnPath(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)

@@ -23,6 +23,6 @@ apt-get -q -y --no-remove --no-install-recommends ${CI:+-o Dpkg::Options::=--for
 command -v systemctl >/dev/null || exit 0
 for package; do
     case $package in
-        etcd-server | mariadb-server | postgresql | patroni | prometheus) systemctl disable "${package%-server}" ;;
+        etcd-server | mariadb-server | postgresql | patroni | prometheus | nginx) systemctl disable "${package%-server}" ;;
     esac
 done

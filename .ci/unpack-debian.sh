@@ -87,6 +87,7 @@ case $name in
         launcher mariadb-install-db usr/bin/mariadb-install-db \
             'cd "$root/usr" && exec bin/mariadb-install-db "$@" --basedir=.'
         launcher mariadbd usr/sbin/mariadbd 'exec "$root/usr/sbin/mariadbd" "$@" --basedir="$root/usr"' ;;
+    nginx) launcher nginx usr/sbin/nginx ;;
     chromium) launcher chromium usr/lib/chromium/chromium ;;
     *) launcher "$name" "usr/bin/$name" ;;
 esac

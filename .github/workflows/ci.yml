@@ -39,7 +39,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -71,7 +71,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - run: ${{ matrix.build }} build
       - run: ${{ matrix.build }} run --once
       - run: ${{ matrix.build }} test --unit

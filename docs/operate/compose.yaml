@@ -4,7 +4,7 @@ name: actororchestrator
 x-member: &member
   image: actororchestrator/ao:0.6.0
   environment:
-    AO_ENDPOINTS: http://etcd:2379
+    AO_ENDPOINTS: https://etcd:2379
     AO_SECRET_KEY_FILE: /run/secrets/secret-key
   # The variables that the files of feeds name, such as passwords.
   env_file:
@@ -25,8 +25,12 @@ services:
       - etcd
       - --name=store
       - --data-dir=/home/app/etcd
-      - --listen-client-urls=http://0.0.0.0:2379
-      - --advertise-client-urls=http://etcd:2379
+      - --listen-client-urls=https://0.0.0.0:2379
+      - --advertise-client-urls=https://etcd:2379
+    environment:
+      AO_ENDPOINTS: https://127.0.0.1:2379
+      AO_SECRET_KEY_FILE: /run/secrets/secret-key
+    secrets: [secret-key]
     # The store is in memory, and its quota follows this limit.
     mem_limit: 2g
     healthcheck:

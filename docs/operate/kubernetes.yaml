@@ -12,6 +12,7 @@ spec:
   ports:
     - {name: client, port: 2379}
     - {name: peer, port: 2380}
+    - {name: metrics, port: 2381}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -63,31 +64,34 @@ spec:
             - etcd
             - --name=$(POD)
             - --data-dir=/data/etcd
-            - --listen-client-urls=http://0.0.0.0:2379
-            - --advertise-client-urls=http://$(POD).ao-etcd:2379
-            - --listen-peer-urls=http://0.0.0.0:2380
-            - --initial-advertise-peer-urls=http://$(POD).ao-etcd:2380
-            - --initial-cluster=ao-etcd-0=http://ao-etcd-0.ao-etcd:2380,ao-etcd-1=http://ao-etcd-1.ao-etcd:2380,ao-etcd-2=http://ao-etcd-2.ao-etcd:2380
+            - --listen-client-urls=https://0.0.0.0:2379
+            - --advertise-client-urls=https://$(POD).ao-etcd:2379
+            - --listen-metrics-urls=http://0.0.0.0:2381
+            - --listen-peer-urls=https://0.0.0.0:2380
+            - --initial-advertise-peer-urls=https://$(POD).ao-etcd:2380
+            - --initial-cluster=ao-etcd-0=https://ao-etcd-0.ao-etcd:2380,ao-etcd-1=https://ao-etcd-1.ao-etcd:2380,ao-etcd-2=https://ao-etcd-2.ao-etcd:2380
           env:
             - name: POD
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: AO_SECRET_KEY_FILE
+              value: /secret/secret.key
           # The store is in memory, and its quota follows this limit: about 380 MiB. There is no limit for the CPU,
           # because throttling delays heartbeats.
           resources:
             requests: {cpu: 500m, memory: 2Gi}
             limits: {memory: 2Gi}
           startupProbe:
-            httpGet: {path: /livez, port: 2379}
+            httpGet: {path: /livez, port: 2381}
             periodSeconds: 5
             failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /livez, port: 2379}
+            httpGet: {path: /livez, port: 2381}
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /readyz, port: 2379}
+            httpGet: {path: /readyz, port: 2381}
             timeoutSeconds: 5
             periodSeconds: 5
           securityContext:
@@ -97,6 +101,13 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
+            - name: secret
+              mountPath: /secret
+              readOnly: true
+      volumes:
+        - name: secret
+          secret:
+            secretName: ao-secret-key
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -170,7 +181,7 @@ spec:
             - --name=$(POD)
             - --with=dm,cdc
             - --listen=0.0.0.0:7000
-            - --advertise=http://$(POD).ao-node:7000
+            - --advertise=https://$(POD).ao-node:7000
             - --data=/data/ao
             - --capacity=2
             - --dashboard
@@ -181,7 +192,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
             - name: AO_ENDPOINTS
-              value: http://ao-etcd-0.ao-etcd:2379,http://ao-etcd-1.ao-etcd:2379,http://ao-etcd-2.ao-etcd:2379
+              value: https://ao-etcd-0.ao-etcd:2379,https://ao-etcd-1.ao-etcd:2379,https://ao-etcd-2.ao-etcd:2379
             - name: AO_SECRET_KEY_FILE
               value: /secret/secret.key
           # The variables that the files of feeds name, such as passwords.
@@ -191,15 +202,15 @@ spec:
             requests: {cpu: 500m, memory: 2Gi}
             limits: {memory: 2Gi}
           startupProbe:
-            httpGet: {path: /livez, port: 7000}
+            httpGet: {path: /livez, port: 7000, scheme: HTTPS}
             periodSeconds: 5
             failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /livez, port: 7000}
+            httpGet: {path: /livez, port: 7000, scheme: HTTPS}
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /readyz, port: 7000}
+            httpGet: {path: /readyz, port: 7000, scheme: HTTPS}
             timeoutSeconds: 5
             periodSeconds: 5
           securityContext:
@@ -265,7 +276,9 @@ spec:
               command: [sh, -c, 'dotnet ao.dll store snapshot save /backup/day-`date +%u`.snap']
               env:
                 - name: AO_ENDPOINTS
-                  value: http://ao-etcd-0.ao-etcd:2379,http://ao-etcd-1.ao-etcd:2379,http://ao-etcd-2.ao-etcd:2379
+                  value: https://ao-etcd-0.ao-etcd:2379,https://ao-etcd-1.ao-etcd:2379,https://ao-etcd-2.ao-etcd:2379
+                - name: AO_SECRET_KEY_FILE
+                  value: /secret/secret.key
               resources:
                 requests: {cpu: 100m, memory: 256Mi}
                 limits: {memory: 512Mi}
@@ -276,22 +289,13 @@ spec:
               volumeMounts:
                 - name: backup
                   mountPath: /backup
+                - name: secret
+                  mountPath: /secret
+                  readOnly: true
           volumes:
+            - name: secret
+              secret:
+                secretName: ao-secret-key
             - name: backup
               persistentVolumeClaim:
                 claimName: ao-backup
----
-# etcd has neither TLS nor users here, so only these pods may reach it. Add Prometheus to scrape it.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: ao-etcd
-spec:
-  podSelector:
-    matchLabels:
-      app: ao-etcd
-  ingress:
-    - from:
-        - podSelector:
-            matchExpressions:
-              - {key: app, operator: In, values: [ao-etcd, ao-node, ao-backup]}

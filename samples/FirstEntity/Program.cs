@@ -12,13 +12,13 @@ using IHost host = builder.Build();
 await host.StartAsync();
 
 IEntities<Balance> accounts = host.Services.GetRequiredService<IEntities<Balance>>();
-long cents = await accounts.CallAsync<long>("ann", new Deposit(500));
+long cents = await accounts["ann"].CallAsync(new Deposit(500));
 Console.WriteLine($"Ann has {cents} cents."); // 500 more with each run.
 await host.StopAsync();
 
 internal sealed record Balance(long Cents);
 
-internal sealed record Deposit(long Cents);
+internal sealed record Deposit(long Cents) : IEntityCommand<Balance, long>;
 
 // When a handler returns, its state and its reply are committed together. If it throws, neither is.
 internal sealed class Account : EntityActor<Balance>
@@ -26,7 +26,7 @@ internal sealed class Account : EntityActor<Balance>
     public Account()
         : base(new Balance(0))
     {
-        Command<Deposit, long>(deposit =>
+        On((Deposit deposit) =>
         {
             State = new Balance(State.Cents + deposit.Cents);
             return State.Cents;

@@ -16,6 +16,6 @@ internal sealed class Database
             throw new InvalidOperationException($"{writer} has a later owner than that of token {token}.");
         }
 
-        return Console.Out.WriteLineAsync($"{writer}, token {token}: {data}");
+        return Console.Out.WriteLineAsync($"{writer}, token {token}: {data}", cancel);
     }
 }

@@ -12,7 +12,7 @@ using OwnActors;
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Database>();
 builder.Services.AddOrchestrators().AddAkka("app", akka => akka.WithOrchestrator("app", o => o
-    .UseEtcd(builder.Configuration["etcd"] ?? "http://127.0.0.1:2379")
+    .UseEtcd(builder.Configuration["etcd"] ?? "https://127.0.0.1:2379")
     .AddJobs<TenantActor, Tenant, Position>("tenants")
     .AddSingleton<BillingActor>("billing")
     .AddMessage<SyncNow>().AddMessage<Synced>().AddMessage<Invoice>().AddMessage<Booked>()));

@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Aspire.Hosting;
 public static class EtcdResourceExtensions
 {
     private const string ClientEndpoint = "client";
+    private const string MetricsEndpoint = "metrics";
     private const int ClientPort = 2379;
     private const string ContainerDataDir = "/etcd-data";
 
@@ -42,8 +43,8 @@ public static class EtcdResourceExtensions
         return etcd.WithVolume(name ?? VolumeNameGenerator.Generate(etcd, "data"), ContainerDataDir);
     }
 
-    /// <summary>Adds one <c>ao etcd</c> on the loopback interface. It needs no container engine, and is for
-    /// development: it is not published.</summary>
+    /// <summary>Adds one <c>ao etcd</c> on the loopback interface, which only the same user can reach. It needs no
+    /// container engine, and is for development: it is not published.</summary>
     /// <param name="builder">The application.</param>
     /// <param name="name">The name of the resource, and of its connection string.</param>
     /// <param name="port">The port; null takes a free one.</param>
@@ -56,12 +57,15 @@ public static class EtcdResourceExtensions
         ArgumentNullException.ThrowIfNull(builder);
         IResourceBuilder<EtcdExecutableResource> etcd = builder
             .AddResource(new EtcdExecutableResource(name, command, builder.AppHostDirectory))
-            .WithHttpEndpoint(port, name: ClientEndpoint);
-        EndpointReferenceExpression target = etcd.GetEndpoint(ClientEndpoint).Property(EndpointProperty.TargetPort);
+            .WithHttpsEndpoint(port, name: ClientEndpoint)
+            .WithHttpEndpoint(name: MetricsEndpoint);
+        EndpointReferenceExpression clients = etcd.GetEndpoint(ClientEndpoint).Property(EndpointProperty.TargetPort);
+        EndpointReferenceExpression metrics = etcd.GetEndpoint(MetricsEndpoint).Property(EndpointProperty.TargetPort);
         return etcd
             .WithArgs("etcd", "--data-dir", dataDir ?? $"{name}.etcd")
-            .WithEnvironment("ETCD_LISTEN_CLIENT_URLS", ReferenceExpression.Create($"http://localhost:{target}"))
-            .WithHttpHealthCheck("/health", endpointName: ClientEndpoint)
+            .WithEnvironment("ETCD_LISTEN_CLIENT_URLS", ReferenceExpression.Create($"https://localhost:{clients}"))
+            .WithEnvironment("ETCD_LISTEN_METRICS_URLS", ReferenceExpression.Create($"http://localhost:{metrics}"))
+            .WithHttpHealthCheck("/health", endpointName: MetricsEndpoint)
             .ExcludeFromManifest();
     }
 

@@ -7,7 +7,7 @@ internal sealed class Broadcasts(TimeProvider time)
 {
     // Also the topics of tables that are gone: their last rows need a watermark too.
     private readonly HashSet<string> _written = new(StringComparer.Ordinal);
-    private Dictionary<string, int> _partitions = [];
+    private Dictionary<string, int> _partitions = [with(StringComparer.Ordinal)];
     private long? _askedAt;
 
     /// <summary>A topic that does not exist gets none: it has no consumer that waits.</summary>

@@ -73,7 +73,7 @@ internal sealed class Producer : IDisposable
     /// <exception cref="KafkaException">No broker answers.</exception>
     public async Task<Dictionary<string, int>> PartitionsAsync()
     {
-        Dictionary<string, int> counts = [];
+        Dictionary<string, int> counts = [with(StringComparer.Ordinal)];
         await _thread.RunAsync(() => counts = _client.ReadPartitionCounts(Limits.SlowSink)).ConfigureAwait(false);
         return counts;
     }

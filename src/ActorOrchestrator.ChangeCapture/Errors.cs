@@ -58,7 +58,7 @@ internal static class Errors
         new(
             "AO-CAP-8110",
             "A setting of the source or of a table puts changes at risk.",
-            "Binlog retention is too short, TLS is off, a variable has changed, or binlog_row_metadata is not FULL.",
+            "Binlog retention is too short, a variable has changed, or binlog_row_metadata is not FULL.",
             "Follow the advice in the message. It disappears when its cause is fixed."),
         new(
             "AO-CAP-8111",
@@ -246,5 +246,10 @@ internal static class Errors
             "A feed or its status could not be written to etcd.",
             "etcd is unreachable, is full, or denies the user access.",
             "The write is retried. After a crash, changes since the last stored status are repeated."),
+        new(
+            "AO-CAP-8307",
+            "A connection beyond loopback would not be verified or not be encrypted.",
+            "The source's certificate is unknown or has changed, or the source, the brokers or the webhook use no TLS.",
+            "Add the line that the message prints, and apply the feed. It then continues at its checkpoint."),
     ];
 }

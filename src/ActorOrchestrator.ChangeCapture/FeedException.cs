@@ -29,17 +29,26 @@ public sealed class FeedException : Exception
     /// <summary>Gaps of one kind that stay when their cause is removed. They are stored with the checkpoint.</summary>
     internal ImmutableArray<Gap> Lasting { get; init; } = [];
 
-    internal Finding Finding => new(Code, string.Join(' ', [Reason, .. Details])) { IsPassing = !IsFinal };
+    internal Finding Finding => new(Code, string.Join(' ', [Reason, .. Details]))
+    {
+        IsPassing = !IsFinal && Code is not Finding.TlsRefusedCode,
+    };
 }
 
 /// <summary>Why a feed does not run, or does not run well.</summary>
 internal sealed record Finding(string Code, string Reason)
 {
+    /// <summary>An end of the feed cannot be verified or has no TLS, and the feed does not accept that.</summary>
+    public const string TlsRefusedCode = "AO-CAP-8307";
+
     /// <summary>Whether a check passes despite it.</summary>
     public bool IsWarning { get; init; }
 
     /// <summary>Whether time may heal it.</summary>
     public bool IsPassing { get; init; }
+
+    /// <summary>A running feed retries after it, but every check refuses it.</summary>
+    public bool IsTlsRefusal => Code is TlsRefusedCode;
 
     /// <summary>Whether it is a column rule that matches nothing: a slip in a new feed, but no harm in one that has
     /// followed the table or column to its end.</summary>

@@ -38,7 +38,8 @@ internal static class Ao
         ParseResult parsed = root.Parse(typed, Parser);
         if (Completions.IsAsked(typed))
         {
-            await shell.Out.WriteAsync(string.Concat(Completions.Of(root, typed).Select(word => word + "\n")));
+            await shell.Out.WriteAsync(string.Concat(Completions.Of(root, typed).Select(word =>
+                word + "\n")), CancellationToken.None);
             await shell.Out.FlushAsync(stop);
             return ExitCodes.Done;
         }
@@ -115,9 +116,15 @@ internal static class Ao
 
         foreach (string ignored in globals.Sources(parsed, shell).ProfileFaults())
         {
-            await shell.Error.WriteLineAsync(UserText.Escape(ignored));
+            await shell.Error.WriteLineAsync(UserText.Escape(ignored), CancellationToken.None);
         }
 
-        return await verb.RunAsync(new Call(parsed, globals.Read(parsed, shell), shell), stop);
+        var call = new Call(parsed, globals.Read(parsed, shell), shell);
+        if (call.Settings.Secret.IsShared && verb.UsesSecret)
+        {
+            _ = call.ReadSecret(); // A wrong path is reported now, and not as a failed handshake.
+        }
+
+        return await verb.RunAsync(call, stop);
     }
 }

@@ -215,18 +215,5 @@ internal static class Errors
             "There is no such reactor.",
             "No reachable member runs a reactor with this name.",
             "Run `ao tree list` to see all reactors."),
-        new(
-            "AO-CLI-9207",
-            "The member requires the cluster's token.",
-            "The request has no token, or an old one, and the member accepts remote connections, was reached through a "
-                + "proxy, or has --require-token.",
-            "Use ao, which reads the token from etcd; or send the header `Authorization: Bearer TOKEN`, with the token "
-                + "from `ao member token`."),
-        new(
-            "AO-CLI-9208",
-            "The member does not accept this host name.",
-            "It only accepts local connections, but the request's Host header names another host, as happens when a "
-                + "web page tries to read data that is not meant for it.",
-            "Use 127.0.0.1 or localhost, or send the token that `ao member token` shows."),
     ];
 }

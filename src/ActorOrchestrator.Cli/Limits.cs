@@ -71,7 +71,7 @@ internal static class Limits
     /// <summary>For a call of <c>ao dev</c> to its own etcd, which competes with all members for the CPU.</summary>
     public static readonly TimeSpan DevTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>How often a member tries to put the counter jobs when etcd's response is lost or late.</summary>
+    /// <summary>How often a member tries to put the counter jobs while etcd is unavailable or answers late.</summary>
     public const int CounterPuts = 6;
 
     /// <summary>How long the sources of <c>ao dev</c> rest between two parts of their events.</summary>
@@ -80,21 +80,15 @@ internal static class Limits
     /// <summary>The same where people look on: they want to see something, and to have time to kill one.</summary>
     public static readonly TimeSpan LiveFeedPace = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long the first leader of a new cluster may take to answer.</summary>
-    public static readonly TimeSpan FirstLeader = TimeSpan.FromSeconds(60);
+    /// <summary>How long the first leader of a new cluster may take to answer. That includes the start of its
+    /// process, which can take a minute on a busy machine.</summary>
+    public static readonly TimeSpan FirstLeader = TimeSpan.FromMinutes(3);
 
     /// <summary>Differences that are shown: who has the first ones knows enough.</summary>
     public const int FaultsShown = 10;
 
     /// <summary>How long a member may take for a command. Draining takes longest: 30 seconds, and its ends.</summary>
     public static readonly TimeSpan NodeAnswer = TimeSpan.FromSeconds(60);
-
-    /// <summary>How long a member relies on the cluster's token before it reads it again.</summary>
-    public static readonly TimeSpan TokenKept = TimeSpan.FromSeconds(5);
-
-    /// <summary>The same when somebody shows another one, which may be new: who tries many does not make etcd busy.
-    /// </summary>
-    public static readonly TimeSpan TokenPause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long a member that was asked to end may take, then it is killed: draining is bounded by 30
     /// seconds.</summary>

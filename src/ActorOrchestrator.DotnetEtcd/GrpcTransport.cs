@@ -31,7 +31,8 @@ public sealed class GrpcTransport : IEtcdTransport
     /// Supplies the connection timeouts. Its <see cref="EtcdClientOptions.Tls"/> must be empty.
     /// </param>
     /// <param name="configure">Changes the channels.</param>
-    /// <exception cref="ArgumentException">The options name TLS files.</exception>
+    /// <exception cref="ArgumentException">The options name TLS files, or would send a password in plaintext.
+    /// </exception>
     public GrpcTransport(EtcdClientOptions options, DotnetEtcdOptions? configure = null)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -42,6 +43,7 @@ public sealed class GrpcTransport : IEtcdTransport
                 nameof(options));
         }
 
+        EtcdClientOptionsValidator.ThrowIfPasswordIsExposed(options);
         var channels = new GrpcChannels(NetworkOptions.From(options))
         {
             Interceptors = [.. configure?.Interceptors ?? []],

@@ -10,7 +10,7 @@ internal sealed record EmbeddedAccess(EtcdAddress? Address)
     /// </summary>
     public static ImmutableArray<string> ConnectionSettings { get; } = ["ConnectionStrings:etcd", "etcd"];
 
-    /// <summary>Opens a transport to the server that renews leases without the thread pool; null if there is none.
-    /// </summary>
-    public Func<IEtcdTransport>? OpenKeepAlives { get; init; }
+    /// <summary>Opens a transport to the server without a socket; null if there is none. With true, it is one that
+    /// renews leases without the thread pool.</summary>
+    public Func<bool, IEtcdTransport>? Open { get; init; }
 }

@@ -13,6 +13,9 @@ internal static class ConnectionString
             ["Endpoints"] = SetEndpoints,
             ["User"] = (options, value) => options.User = value,
             ["Password"] = (options, value) => options.Password = value,
+            ["Insecure"] = (options, value) => options.Insecure = bool.TryParse(value, out bool isSet)
+                ? isSet
+                : throw Invalid("has an Insecure that is neither true nor false"),
             ["CaFile"] = (options, value) => options.Tls.CaFile = value,
             ["CertificateFile"] = (options, value) => options.Tls.CertificateFile = value,
             ["KeyFile"] = (options, value) => options.Tls.KeyFile = value,

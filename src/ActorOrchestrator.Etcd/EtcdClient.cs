@@ -37,6 +37,7 @@ public sealed class EtcdClient : IEtcdClient
         ArgumentNullException.ThrowIfNull(transport);
         _ = Checked(options);
         KeyFile = options.Tls?.KeyFile;
+        Secret = options.Secret;
         HasLogin = options.User is not null || options.Tls?.CertificateFile is not null;
         _calls = new Calls(options, transport);
         _watch = new WatchClient(_calls);
@@ -48,7 +49,7 @@ public sealed class EtcdClient : IEtcdClient
         Maintenance = new MaintenanceClient(_calls);
         Cluster = new ClusterClient(_calls);
         Auth = new AuthClient(_calls);
-        _refresh = options.RefreshInterval is { } interval ? new EndpointRefresh(_calls, interval) : null;
+        _refresh = options.RefreshInterval is { } interval ? new EndpointRefresh(_calls, interval, options) : null;
     }
 
     /// <inheritdoc cref="IEtcdCalls.Continuations"/>
@@ -65,6 +66,8 @@ public sealed class EtcdClient : IEtcdClient
 
     /// <inheritdoc cref="EtcdTlsOptions.KeyFile"/>
     internal string? KeyFile { get; }
+
+    internal ClusterSecret Secret { get; }
 
     /// <summary>Whether it names a user, by a password or by a certificate.</summary>
     internal bool HasLogin { get; }

@@ -52,7 +52,12 @@ public sealed class EtcdClientOptions
     /// <summary>The user's password; never logged.</summary>
     public string? Password { get; set; }
 
-    /// <summary>Certificates, for endpoints with <c>https</c>.</summary>
+    /// <summary>Allows sending <see cref="Password"/> to an <c>http</c> endpoint beyond loopback.</summary>
+    /// <value>The default is false: such options are invalid.</value>
+    public bool Insecure { get; set; }
+
+    /// <summary>Certificates, for endpoints with <c>https</c>. An embedded etcd that is protected by the cluster secret
+    /// needs none: the client uses the file that <c>AO_SECRET_KEY_FILE</c> names, or else the user's own.</summary>
     public EtcdTlsOptions Tls { get; set; } = new();
 
     /// <summary>The clock and the timers.</summary>
@@ -68,6 +73,12 @@ public sealed class EtcdClientOptions
 
     /// <summary>Receives the client's warnings.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
+
+    internal ClusterSecret Secret { get => field ??= ClusterSecret.Find(log: Log); set; }
+
+    /// <summary>Whether a login at this endpoint would disclose the password to the network.</summary>
+    internal bool WouldDisclosePassword(EtcdEndpoint endpoint) =>
+        Password is not null && !Insecure && !endpoint.Tls && !LoopbackHosts.Contains(endpoint.Host);
 }
 
 /// <summary>Certificates for endpoints with <c>https</c>. Files are read again when they change.</summary>

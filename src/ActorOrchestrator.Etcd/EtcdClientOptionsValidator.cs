@@ -26,6 +26,20 @@ internal static class EtcdClientOptionsValidator
         }
     }
 
+    /// <summary>For a client that makes its own connections. Another transport may have TLS of its own, or no network.
+    /// </summary>
+    public static void ThrowIfPasswordIsExposed(EtcdClientOptions options)
+    {
+        if (options.Endpoints.FirstOrDefault(options.WouldDisclosePassword) is { } plain)
+        {
+            throw new EtcdOptionsException(
+            [
+                $"{Code}  The password would travel to {plain} in plaintext. Use https, or allow that with "
+                + "Insecure=true in the connection string or the options, or with `ao --insecure`.",
+            ]);
+        }
+    }
+
     private static IEnumerable<string> Errors(EtcdClientOptions o) =>
         Endpoints(o).Concat(Times(o)).Concat(Sizes(o)).Concat(Identity(o));
 

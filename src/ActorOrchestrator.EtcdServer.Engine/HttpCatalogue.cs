@@ -32,18 +32,24 @@ internal static class HttpCatalogue
             "A client was rejected.",
             "It has no certificate that the server trusts, speaks http where https is served or the other way round, "
             + "or is a web page that may not call the server. The log line says which.",
-            "Give the client a certificate and its key, or the right scheme; allow a page with --cors and a name with "
-            + "--host-whitelist."),
+            "Give the client the cluster secret or a certificate, or the right scheme; allow a page with --cors and a "
+            + "name with --host-whitelist."),
         new(
             "AO-SRV-7206",
             "An address serves clients without a certificate.",
-            "Clients need a certificate on the https addresses, but this one uses http.",
-            "Remove the address from --listen-client-urls, or make sure that only trusted programs reach it."),
+            "It uses http, although other machines can reach it, or the https addresses require a certificate.",
+            "Change it to https in --listen-client-urls, or make sure that only trusted programs reach it."),
         new(
             "AO-SRV-7208",
             "The server's certificate is not valid now.",
             "It has expired or is not valid yet, or the clock of this machine is wrong.",
             "Replace the files with new ones. The server does not need a restart."),
+        new(
+            "AO-SRV-7209",
+            "The cluster secret is missing or cannot be used.",
+            "An address beyond loopback uses http or has no shared secret, or the secret's file is not valid.",
+            "Give every process the same valid file in AO_SECRET_KEY_FILE. Create a secret only if the cluster has "
+            + "none yet."),
         new(
             "AO-SRV-7210",
             "The server cannot listen on a peer address.",

@@ -12,7 +12,8 @@ namespace ActorOrchestrator.EtcdServer;
 /// </summary>
 /// <remarks>
 /// <para>It speaks the whole v3 API over HTTP/2, so that <c>etcdctl</c> and every client of etcd can be used, and
-/// answers clients in this process without a socket.</para>
+/// answers clients in this process without a socket. By default, only its own user can connect; see
+/// <see cref="EtcdServerOptions.ListenClientUrls"/>.</para>
 /// </remarks>
 public sealed class EmbeddedEtcd : IAsyncDisposable
 {
@@ -62,6 +63,9 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     {
         options ??= new EtcdServerOptions();
         OptionsCheck.ThrowIfWrong(options);
+        var access = new AccessRules(options);
+        access.ThrowIfUnprotected();
+        access.RequireSecret();
         cancellationToken.ThrowIfCancellationRequested();
         ServerParts parts = await ServerParts.OfAsync(options, cancellationToken).ConfigureAwait(false);
         EtcdListener? listener = null;
@@ -102,7 +106,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     /// Opens an in-process transport to the server, for one client: <c>new EtcdClient(options, transport)</c>. The
     /// client's endpoints do not matter then.
     /// </summary>
-    public IEtcdTransport OpenTransport() => OpenTransport(ownThread: null);
+    public IEtcdTransport OpenTransport() => OpenTransport(ownThread: null, leavesCallersThread: false);
 
     /// <summary>
     /// Transfers leadership if this member leads, finishes the requests in progress, and stops. The folder can be
@@ -122,12 +126,14 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         await Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    internal IEtcdTransport OpenTransport(OwnThreadQueue? ownThread) => new InProcessTransport(
-        _services, _ledger, _options.Time ?? ServerParts.Clock,
-        _options.MaxRequestBytes + ServerParts.TransportOverhead)
-    {
-        OwnThread = ownThread,
-    };
+    internal IEtcdTransport OpenTransport(OwnThreadQueue? ownThread, bool leavesCallersThread) =>
+        new InProcessTransport(
+            _services, _ledger, _options.Time ?? ServerParts.Clock,
+            _options.MaxRequestBytes + ServerParts.TransportOverhead)
+        {
+            OwnThread = ownThread,
+            LeavesCallersThread = leavesCallersThread,
+        };
 
     /// <summary>Reads a key linearizably, which a learner refuses to do.</summary>
     /// <exception cref="RefusedException">No majority has answered.</exception>
@@ -170,6 +176,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
             try
             {
                 await _core.IntroduceAsync(_options.Name, urls).ConfigureAwait(false);
+                await StoreMoveToTlsAsync().ConfigureAwait(false);
                 ServerLog.Serving(_options.Log, _options.Name, Address?.ToString() ?? "this process only");
                 return;
             }
@@ -186,6 +193,18 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         }
 
         throw new OperationCanceledException("The server has ended before it was ready.");
+    }
+
+    // A member that starts later, or replaces this one, knows only the stored URLs.
+    private async Task StoreMoveToTlsAsync()
+    {
+        Member? stored = _core.Members.All.GetValueOrDefault(_core.Identity.MemberId);
+        if (!IsOnlyMember && _core.Standing is Standing.Voter && _network.Self() is { } self
+            && !self.PeerURLs.Equals(stored?.PeerURLs))
+        {
+            var update = new MemberUpdateRequest { ID = self.ID, PeerURLs = { self.PeerURLs } };
+            _ = await _services.CallAsync(EtcdMethods.MemberUpdate, update, ServerCall.Internal).ConfigureAwait(false);
+        }
     }
 
     private async Task EndedAsync()

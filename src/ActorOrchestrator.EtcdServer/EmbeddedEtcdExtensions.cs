@@ -1,6 +1,7 @@
 using ActorOrchestrator.EtcdServer.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -56,6 +57,8 @@ public static class EmbeddedEtcdExtensions
     /// lists several members, this process runs the one that has its <c>Name</c>, which is the machine's by default.
     /// Any other process is their client. Otherwise it starts a private server, unless <c>ConnectionStrings:etcd</c> is
     /// set.</para>
+    /// <para>Several members need <c>https</c> URLs, and the cluster secret in the file that the setting
+    /// <c>AO_SECRET_KEY_FILE</c> names. Otherwise the host stops with AO-SRV-7209.</para>
     /// <para>An unknown or invalid setting stops the host with AO-SRV-7001. If the default folder or <c>DataDir</c> has
     /// an orchestrator's data that the chosen store lacks, the host stops with AO-SRV-7018.</para>
     /// <para>The health check <c>embedded-etcd</c>, with the tag <c>ready</c>, fails while this process runs a member
@@ -107,6 +110,9 @@ public static class EmbeddedEtcdExtensions
         ArgumentNullException.ThrowIfNull(services);
         var formerStores = new FormerStores();
         services.AddSingleton(formerStores);
+        services.TryAddSingleton(provider => ClusterSecret.Find(
+            provider.GetService<IConfiguration>()?[ClusterSecret.Setting],
+            provider.GetRequiredService<ILogger<EmbeddedEtcd>>()));
         services.AddSingleton(provider =>
         {
             var options = new EtcdServerOptions
@@ -114,6 +120,7 @@ public static class EmbeddedEtcdExtensions
                 DataDir = dataDir,
                 Time = provider.GetService<TimeProvider>(),
                 Log = provider.GetRequiredService<ILogger<EmbeddedEtcd>>(),
+                Secret = provider.GetRequiredService<ClusterSecret>(),
                 IsForOrchestrator = services.Any(service => service.ServiceType.FullName is Orchestrator),
             };
             StoreGuard guard = configure(provider, options);

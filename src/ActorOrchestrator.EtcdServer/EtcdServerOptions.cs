@@ -30,8 +30,12 @@ public sealed class EtcdServerOptions
     /// Where clients are served. Port 0 takes a free one, and with a <see cref="DataDir"/> the same one again after a
     /// restart, unless it has been taken.
     /// </summary>
-    /// <value>The default is a free port of the loopback interface. None: only clients in this process.</value>
-    public IList<EtcdEndpoint> ListenClientUrls { get; } = [new EtcdEndpoint("127.0.0.1", 0, Tls: false)];
+    /// <remarks>Without <see cref="Tls"/>, an <c>https</c> address serves only clients that have the cluster secret:
+    /// the file that <c>AO_SECRET_KEY_FILE</c> names, or on loopback the user's own. An <c>http</c> address serves
+    /// everyone, and beyond loopback needs <see cref="Insecure"/>.</remarks>
+    /// <value>The default is <c>https</c> on a free port of the loopback interface. None: only clients in this process.
+    /// </value>
+    public IList<EtcdEndpoint> ListenClientUrls { get; } = [new EtcdEndpoint("127.0.0.1", 0, Tls: true)];
 
     /// <summary>
     /// Further addresses that serve <c>/metrics</c> and the health pages, and never the API. With <c>http</c> they need
@@ -53,8 +57,8 @@ public sealed class EtcdServerOptions
     public IList<string> InitialAdvertisePeerUrls { get; } = [DefaultPeerUrl];
 
     /// <summary>Where the other members are served: IP addresses or <c>localhost</c>. The ports stay closed for as long
-    /// as the cluster has only this member. Without <see cref="PeerTls"/> and its CA, any program that reaches them can
-    /// read and change all data.</summary>
+    /// as the cluster has only this member. Without <see cref="PeerTls"/>, the cluster secret protects an <c>https</c>
+    /// address. Any program that reaches an <c>http</c> address can read and change all data.</summary>
     /// <value>The default is none: the advertised ones.</value>
     public IList<EtcdEndpoint> ListenPeerUrls { get; } = [];
 
@@ -162,7 +166,13 @@ public sealed class EtcdServerOptions
     public Durability Durability { get; set; } = Durability.Fsync;
 
     /// <summary>Certificates, for addresses with <c>https</c>.</summary>
+    /// <value>The default is null: they are derived from the cluster secret.</value>
     public EtcdServerTlsOptions? Tls { get; set; }
+
+    /// <summary>Allows <c>http</c> beyond loopback, and between replicas that host the store. Anyone who reaches such
+    /// an address can read and change all data.</summary>
+    /// <value>The default is false: the server refuses to start with AO-SRV-7209.</value>
+    public bool Insecure { get; set; }
 
     /// <summary>Web pages that may call the JSON gateway: origins, or <c>*</c>. Others are refused, except pages that
     /// a proxy serves from the same address.</summary>
@@ -213,6 +223,11 @@ public sealed class EtcdServerOptions
 
     /// <summary>Whether it leaves compaction and alarms to its operator, as etcd does.</summary>
     internal bool ActsAsEtcd { get; set; }
+
+    /// <summary>Whether its addresses come from etcd's flags, in which <c>http</c> asks for plaintext.</summary>
+    internal bool HasEtcdFlags { get; set; }
+
+    internal ClusterSecret Secret { get => field ??= ClusterSecret.Find(log: Log); set; }
 
     internal MemoryBudget Memory { get => field ??= new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes); set; }
 }

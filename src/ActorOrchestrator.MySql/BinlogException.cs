@@ -21,6 +21,10 @@ public sealed class BinlogException : Exception
     /// <summary>Set if the binlog continues under a new base name: where, without a gap.</summary>
     internal Positions.BinlogPosition? ContinuesAt { get; init; }
 
+    /// <summary>Whether the client has refused a server that it cannot verify. The message has the line to add.
+    /// </summary>
+    internal bool IsTlsRefusal { get; init; }
+
     /// <summary>The code under which the list of errors explains it.</summary>
     public string Code { get; }
 

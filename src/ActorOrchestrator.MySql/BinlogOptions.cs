@@ -1,3 +1,4 @@
+using ActorOrchestrator.MySql.Connecting;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.MySql;
@@ -20,7 +21,8 @@ public sealed record BinlogOptions
     /// <summary>This client's id. Required: above 0, and used by neither the server nor another replica.</summary>
     public uint ServerId { get; set; }
 
-    /// <summary>Requires TLS. The default, null, is a connection without encryption.</summary>
+    /// <summary>How the connection is protected. The default, null, is plaintext on loopback. Any other server must
+    /// then have a certificate for <see cref="Host"/> from one of the system's CAs.</summary>
     public BinlogTlsOptions? Tls { get; set; }
 
     /// <summary>MySQL's RSA public key as PEM text, which encrypts the password where there is no TLS.</summary>
@@ -62,6 +64,8 @@ public sealed record BinlogOptions
 
     /// <summary>Measures time-outs and delays. The default is the system's clock.</summary>
     public TimeProvider? Clock { get; set; }
+
+    internal TlsAdvice TlsAdvice { get; init; } = TlsAdvice.Options;
 
     /// <summary>Checks all values without connecting.</summary>
     /// <returns>One sentence for each error; empty if the options are valid.</returns>

@@ -1,3 +1,5 @@
+using ActorOrchestrator.MySql.Connecting;
+
 namespace ActorOrchestrator.MySql;
 
 /// <summary>What is checked of the server's certificate.</summary>
@@ -18,6 +20,13 @@ public sealed record BinlogTlsOptions
 {
     /// <summary>What is checked. The default is <see cref="TlsVerification.Identity"/>.</summary>
     public TlsVerification Verification { get; set; }
+
+    /// <summary>Accepts only the certificates with these fingerprints, whatever their CA, name and expiry. Each is
+    /// <c>sha256:</c> and 64 hexadecimal digits; spaces separate them. The default is none.</summary>
+    public string? Fingerprints { get; set; }
+
+    /// <summary>Connects in plaintext, also beyond loopback. Off by default.</summary>
+    public bool Disabled { get; set; }
 
     /// <summary>The name that the certificate must have. The default is the host.</summary>
     public string? ServerName { get; set; }
@@ -43,8 +52,15 @@ public sealed record BinlogTlsOptions
     /// <summary>Whether a server that does not offer TLS is used without it.</summary>
     internal bool IsOptional { get; init; }
 
+    internal bool HasCa => Has(CaFile) || Has(CaPem);
+
+    internal bool HasCertificate => Has(CertificateFile) || Has(CertificatePem);
+
+    internal bool IsPinned => Has(Fingerprints);
+
     /// <summary>Names the verification, without secrets.</summary>
-    public override string ToString() => $"TLS, verification: {Verification}";
+    public override string ToString() =>
+        Disabled ? "no TLS" : $"TLS, verification: {(IsPinned ? Fingerprints : Verification)}";
 
     internal (bool IsWrong, string Text)[] Checks() =>
     [
@@ -52,8 +68,11 @@ public sealed record BinlogTlsOptions
         (Has(CaFile) && Has(CaPem), "Set only one of Tls.CaFile and Tls.CaPem."),
         (Has(CertificateFile) && Has(CertificatePem), "Set only one of Tls.CertificateFile and Tls.CertificatePem."),
         (Has(KeyFile) && Has(KeyPem), "Set only one of Tls.KeyFile and Tls.KeyPem."),
-        ((Has(CertificateFile) || Has(CertificatePem)) != (Has(KeyFile) || Has(KeyPem)),
-            "Tls needs the client's certificate and key together."),
+        (HasCertificate != (Has(KeyFile) || Has(KeyPem)), "Tls needs the client's certificate and key together."),
+        (IsPinned && !TlsPolicy.AreFingerprints(Fingerprints!),
+            "Each of Tls.Fingerprints must be sha256: and 64 hexadecimal digits."),
+        (IsPinned && HasCa, "Set only one of Tls.Fingerprints and a CA."),
+        (Disabled && (IsPinned || HasCa || HasCertificate), "Tls.Disabled excludes fingerprints and certificates."),
     ];
 
     private static bool Has(string? text) => !string.IsNullOrEmpty(text);

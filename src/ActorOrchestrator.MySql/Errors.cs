@@ -29,8 +29,8 @@ internal static class Errors
         new(
             "AO-MYS-4504",
             "TLS to the database server failed.",
-            "A certificate is unreadable, untrusted or for another name, or only one side uses TLS.",
-            "Check the CA, the host name, and the client's certificate and key."),
+            "A certificate is unreadable, untrusted, not pinned or for another name, or only one side uses TLS.",
+            "Add the line that the message prints, or check the CA, the host name, and the client's certificate."),
         new(
             "AO-MYS-4505",
             "The login method cannot be used.",

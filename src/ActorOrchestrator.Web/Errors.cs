@@ -29,11 +29,10 @@ internal static class Errors
             "Set the dashboard's option AllowCommands, or start ao with --allow-commands."),
         new(
             "AO-API-9502",
-            "The dashboard only serves its own machine.",
-            "The application has not configured authorization for it, and the request came from another machine, "
-                + "through a proxy, or under a public host name.",
-            "Add .RequireAuthorization() to MapActorOrchestratorWeb or MapActorOrchestratorDashboard, or "
-                + ".AllowAnonymous() to serve everybody."),
+            "The request needs the cluster's token.",
+            "It has no token, or one of another cluster secret, and the host has no authorization for this route.",
+            "Send the header `Authorization: Bearer TOKEN` with the output of `ao member token`, which needs the "
+                + "server's secret. In an application, you can add .RequireAuthorization() instead."),
         new(
             "AO-API-9503",
             "Resource not found.",
@@ -74,7 +73,7 @@ internal static class Errors
         new(
             "AO-API-9510",
             "The web page is not part of this build.",
-            "Building it needs Node.js 20.19 or later and npm. The API works without it.",
+            "Building it needs Node.js 26 or later and npm. The API works without it.",
             "Install Node.js from nodejs.org, then build again."),
         new(
             "AO-API-9511",

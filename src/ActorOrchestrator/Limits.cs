@@ -69,6 +69,9 @@ internal static class Limits
     /// <summary>The default of <c>BacklogLimit</c>.</summary>
     public const int EntityBacklog = 250_000;
 
+    /// <summary>The default of an entity's <c>InboxLimit</c>.</summary>
+    public const int EntityInbox = 10_000;
+
     /// <summary>The exit code of a process that must not run on what is stored.</summary>
     public const int RefusedExit = 4;
 

@@ -16,6 +16,8 @@ public sealed class AppHostTests : IDisposable
     [Fact]
     public async Task Three_replicas_divide_the_jobs_of_the_sample()
     {
+        // The AppHost builds the sample, and would otherwise compile the libraries again without optimization.
+        Environment.SetEnvironmentVariable("Optimize", "true");
         string ao = Path.Combine(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "ao.exe" : "ao");
         await using IDistributedApplicationTestingBuilder builder = await DistributedApplicationTestingBuilder
             .CreateAsync<Projects.AppHost>(["--ao", ao, "--data", _folder.FullName]);

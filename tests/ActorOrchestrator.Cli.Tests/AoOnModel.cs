@@ -58,7 +58,8 @@ internal sealed class AoOnModel
             Screen = new Screen(Width, Colours: false),
             CanAsk = Person is not null,
             ReadLineAsync = _ => Task.FromResult(Person),
-            Connect = asked => Etcd.CreateClient("ao", options => options.CallDeadline = asked.CallDeadline),
+            Connect = asked => Etcd.CreateClient("ao", options =>
+                (options.CallDeadline, options.Secret) = (asked.CallDeadline, asked.Secret)),
         };
         int exit = Etcd.Time.Run(async () =>
         {

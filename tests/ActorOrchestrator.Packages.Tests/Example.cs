@@ -26,10 +26,11 @@ internal sealed record Example(string Name, string Code, string[] Packages)
     public void WriteTo(string folder, string etcd)
     {
         Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, "Program.cs"), Code.Replace("http://127.0.0.1:2379", etcd));
+        string code = Code.Replace("http://127.0.0.1:2379", etcd).Replace("https://127.0.0.1:2379", etcd);
+        File.WriteAllText(Path.Combine(folder, "Program.cs"), code);
         new XElement("Project", new XAttribute("Sdk", "Microsoft.NET.Sdk"),
             new XElement("PropertyGroup",
-                new XElement("TargetFramework", "net10.0"),
+                new XElement("TargetFramework", "net11.0"),
                 new XElement("OutputType", "Exe"),
                 new XElement("ImplicitUsings", "enable"),
                 new XElement("Nullable", "enable"),

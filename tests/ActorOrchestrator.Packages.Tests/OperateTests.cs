@@ -26,8 +26,10 @@ public sealed class OperateTests(PackedFeed feed)
             Assert.NotEmpty(flags);
             Assert.All(flags, flag => Assert.Matches($@"\n  {flag} ", help));
         });
-        terminal.Run(feed.Ao, [.. commands.First(command => command[0] is "etcd"), "--dry-run"]);
-        terminal.Run(feed.Ao, [.. commands.Last(command => command[0] is "etcd"), "--dry-run"]);
+        using var secret = new SecretFile();
+        string[] dryRun = ["--dry-run", "--secret-key-file", secret.Path];
+        terminal.Run(feed.Ao, [.. commands.First(command => command[0] is "etcd"), .. dryRun]);
+        terminal.Run(feed.Ao, [.. commands.Last(command => command[0] is "etcd"), .. dryRun]);
     }
 
     [Theory]

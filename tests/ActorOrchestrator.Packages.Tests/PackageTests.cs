@@ -61,14 +61,12 @@ public sealed class PackageTests(PackedFeed feed)
     public void Dependencies_keep_their_released_minimum_versions_and_their_upper_bounds() => Assert.Equal(
         [
             "Akka [1.5.75, 1.6.0)", "Akka.Cluster.Hosting [1.5.75, 1.6.0)", "Akka.Hosting [1.5.75, 1.6.0)",
-            "Apache.Avro 1.12.2", "Aspire.Hosting 13.6.5", "BCrypt.Net-Next 4.2.0",
+            "Apache.Avro 1.12.2", "Aspire.Hosting 17.0.0", "BCrypt.Net-Next 4.2.0",
             "Confluent.Kafka [2.16.0, 2.17.0)", "Confluent.SchemaRegistry [2.16.0, 2.17.0)",
-            "Cronos [0.13.0, 0.14.0)", "Google.Protobuf 3.36.2", "Grpc.Net.Client [2.85.0, 3.0.0)",
-            "Microsoft.Extensions.Diagnostics.HealthChecks 10.0.15",
-            "Microsoft.Extensions.Hosting 10.0.0", "Microsoft.Extensions.Hosting.Abstractions 10.0.15",
-            "Microsoft.Extensions.Logging.Abstractions 10.0.15", "MySqlConnector [3.0.0, 4.0.0)",
-            "System.IO.Hashing 10.0.15", "YamlDotNet [18.1.0, 19.0.0)", "ZstdSharp.Port 0.8.8",
-            "dotnet-etcd [10.0.0, 11.0.0)",
+            "Cronos [0.13.0, 0.14.0)", "Google.Protobuf 3.37.1", "Grpc.Net.Client [2.85.0, 3.0.0)",
+            "Microsoft.Extensions.Diagnostics.HealthChecks 11.0.1", "Microsoft.Extensions.Hosting 11.0.0",
+            "MySqlConnector [3.1.1, 4.0.0)", "System.IO.Hashing 11.0.1", "YamlDotNet [18.1.2, 19.0.0)",
+            "ZstdSharp.Port 0.9.1", "dotnet-etcd [11.0.0, 12.0.0)",
         ],
         Published.Packages.SelectMany(DependenciesOf)
             .Select(package => $"{IdOf(package)} {(string?)package.Attribute("version")}")

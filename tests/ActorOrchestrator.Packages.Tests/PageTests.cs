@@ -33,7 +33,7 @@ public sealed class PageTests(PackedFeed feed)
         string installed =
             Directory.GetFiles(Path.GetDirectoryName(feed.Ao)!, "ao.dll", SearchOption.AllDirectories)[0];
         terminal.Run("cp", "-r", Path.GetDirectoryName(installed)!, $"{folder}/tool");
-        package.GetEntry($"lib/net10.0/{Project}.dll")!.ExtractToFile($"{folder}/tool/{Project}.dll", overwrite: true);
+        package.GetEntry($"lib/net11.0/{Project}.dll")!.ExtractToFile($"{folder}/tool/{Project}.dll", overwrite: true);
         (string output, string page) = Serve("dotnet", $"{folder}/tool/ao.dll");
 
         string sentence = Assert.Single(output.Split('\n'), line => line.EndsWith(Advice, StringComparison.Ordinal));

@@ -45,7 +45,7 @@ public sealed class ReadmeTests(PackedFeed feed)
                 + $"User={database.User};Password='{database.Password}'"),
         ];
         string Run(string name, string? until = "Application started") => feed.Open($"examples/{name}", login).RunUntil(
-            until, _ => { }, Path.Combine(folder, name, "bin", "Debug", "net10.0", name));
+            until, _ => { }, Path.Combine(folder, name, "bin", "Debug", "net11.0", name));
         Assert.Contains("Ann has 500 cents.", Run("Readme", until: null), StringComparison.Ordinal);
         Assert.Contains("Ann has 1000 cents.", Run("Readme", until: null), StringComparison.Ordinal);
         Assert.Contains(

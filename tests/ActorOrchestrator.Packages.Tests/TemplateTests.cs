@@ -82,7 +82,7 @@ public sealed class TemplateTests(PackedFeed feed)
     }
 
     private static string ProgramIn(string folder) =>
-        Path.Combine(folder, "My-Shop", "bin", "Debug", "net10.0", "My-Shop");
+        Path.Combine(folder, "My-Shop", "bin", "Debug", "net11.0", "My-Shop");
 
     // The first question may be in the actor's mailbox before its own message that puts the tenants; the second is not.
     private static string Order(string address)
@@ -100,6 +100,9 @@ public sealed class TemplateTests(PackedFeed feed)
         var longId = Assert.Throws<HttpRequestException>(
             () => Send(address, HttpMethod.Put, $"/carts/{new string('a', 300)}/items/1", Item));
         Assert.Equal(HttpStatusCode.BadRequest, longId.StatusCode);
+        HttpRequestException noProduct =
+            Assert.Throws<HttpRequestException>(() => Send(address, HttpMethod.Put, "/carts/ann/items/2", "{}"));
+        Assert.Equal(HttpStatusCode.BadRequest, noProduct.StatusCode);
         return [Send(address, HttpMethod.Get, "/livez"), Send(address, HttpMethod.Get, "/readyz")];
     }
 

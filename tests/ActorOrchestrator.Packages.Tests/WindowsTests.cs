@@ -5,6 +5,7 @@ namespace ActorOrchestrator.Packages.Tests;
 /// <summary>
 /// Goal: the program of the jobs tutorial and <c>ao</c> work on Windows.
 /// Method: they are published for win-x64 and run under Wine. docs/reference/platforms.md lists the limits of that.
+/// Wine cannot accept TLS connections, so every store serves plaintext.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
 public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixture<WinePrefix>
@@ -78,7 +79,8 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     {
         string folder = await wine.CreateFolderAsync("dev");
 
-        await using ToolProcess dev = wine.Start(folder, Ao, "dev", "--once", "--rows", "50", "--dashboard", "0");
+        await using ToolProcess dev =
+            wine.Start(folder, Ao, "dev", "--once", "--rows", "50", "--dashboard", "0", "--insecure");
         await Task.WhenAny(dev.ExitAsync(), RealTime.DelayAsync(DemoPatience));
 
         Assert.True(dev is { HasExited: true, ExitCode: 0 }, dev.Output);
@@ -89,7 +91,7 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     {
         string folder = await wine.CreateFolderAsync("killed");
         string endpoints = Path.Combine(folder, ".ao", "endpoints");
-        await using ToolProcess dev = wine.Start(folder, Ao, "dev", "--once", "--dashboard", "off");
+        await using ToolProcess dev = wine.Start(folder, Ao, "dev", "--once", "--dashboard", "off", "--insecure");
         await RealTime.UntilAsync(() => File.Exists(endpoints), () => dev.Output);
         int port = new Uri(await File.ReadAllTextAsync(endpoints)).Port;
         Assert.True(IsListening(port));
@@ -119,8 +121,9 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
     // A job handles the request to stop after its current page, so it has saved a checkpoint by then.
     private async Task<(string[] Starts, string[] Stops)> RunJobsAsync(string folder)
     {
-        await using ToolProcess program =
-            wine.Start(folder, Path.Combine(folder, "FirstJobs.exe"), "--EmbeddedEtcd:DataDir=data");
+        await using ToolProcess program = wine.Start(
+            folder, Path.Combine(folder, "FirstJobs.exe"), "--EmbeddedEtcd:DataDir=data",
+            "--EmbeddedEtcd:ListenClientUrls=http://127.0.0.1:0");
         string[] starts = await RowsAsync(program, "starts");
         program.Signal(Signals.Interrupt);
         await SucceedsAsync(program);

@@ -10,6 +10,7 @@ using Benchmarks.Migration;
 using Benchmarks.MySql;
 using Benchmarks.Server;
 using Benchmarks.Soak;
+using Benchmarks.Wide;
 
 // One run: every figure with its limit and with a peer, so that two machines can be compared.
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
@@ -77,6 +78,8 @@ switch (args)
         return await CaptureBenchmarks.RunAsync(rows);
     case ["soak", .. var rows]:
         return await SoakBenchmarks.RunAsync(rows);
+    case ["wide", .. var groups]:
+        return await WideBenchmarks.RunAsync(groups);
     case ["store"]:
         await StoreBenchmarks.RunAsync();
         return 0;
@@ -84,7 +87,7 @@ switch (args)
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
                 + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, jobs scale, "
-                + "entities, migration, mysql, capture or soak with their rows.");
+                + "entities, migration, mysql, capture, soak or wide with their rows.");
         return 2;
 }
 

@@ -13,8 +13,8 @@ public sealed class AccountTests() : TestKit("akka.test.single-expect-default = 
             await TestHosts.StartOneAsync(Sys, o => o.AddEntities<Account, Balance>("accounts"));
         IEntities<Balance> accounts = host.Entities<Balance>();
 
-        await accounts.CallAsync("ann", new Deposit(500), id: "request-1");
-        await accounts.CallAsync("ann", new Deposit(500), id: "request-1");
+        await accounts["ann"].CallAsync(new Deposit(500), id: "request-1");
+        await accounts["ann"].CallAsync(new Deposit(500), id: "request-1");
 
         accounts.RefOf("ann").Tell(new Deposit(1), TestActor);
         await ExpectMsgAsync(501L);

@@ -67,6 +67,12 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     public static readonly Need Prometheus =
         new("NeedsPrometheus", "Prometheus", ["prometheus"], () => Exists("prometheus")) { Launcher = "prometheus" };
 
+    public static readonly Need Nginx =
+        new("NeedsNginx", "nginx", ["nginx"], () => Exists("nginx") || Exists("/usr/sbin/nginx"))
+        {
+            Launcher = "nginx",
+        };
+
     public static readonly Need Wine = new("NeedsWine", "Wine", ["wine", "wine64"], () => Exists("wine"));
 
     public static readonly Need Chromium =
@@ -76,13 +82,13 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
             Launcher = "chromium",
         };
 
-    public static readonly Need Node = new("NeedsNode", "Node.js 20.19 or later", ["nodejs", "npm"], HasNode);
+    public static readonly Need Node = new("NeedsNode", "Node.js 26 or later", ["nodejs", "npm"], HasNode);
 
     /// <summary>Those of this platform. The tests of kube-apiserver and of MySQL's releases are compiled only where
     /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
-        Etcd, EtcdWhenSlow, CurrentEtcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Wine,
+        Etcd, EtcdWhenSlow, CurrentEtcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Nginx, Wine,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
             ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),
@@ -148,7 +154,7 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         var start = new ProcessStartInfo("node", "-v") { UseShellExecute = false, RedirectStandardOutput = true };
         using Process node = Process.Start(start)!;
         return Version.TryParse(node.StandardOutput.ReadToEnd().Trim().TrimStart('v'), out Version? version)
-            && version >= new Version(20, 19);
+            && version.Major >= 26;
     }
 }
 

@@ -65,7 +65,7 @@ async Task<int> RunAsync()
     if (selection is { IsUnit: false, Filter: null }) // For a few tests it costs more than it saves.
     {
         Console.Write("Compiling ahead of time … ");
-        string[] programs = selection.IsSlow ? [Path.Combine("tests", "Benchmarks", "bin", "Debug", "net10.0")] : [];
+        string[] programs = selection.IsSlow ? [Path.Combine("tests", "Benchmarks", "bin", "Debug", "net11.0")] : [];
         await new ReadyToRun(Path.Combine("artifacts", "ready-to-run"))
             .ApplyAsync([.. programs, .. jobs.Select(job => Path.GetDirectoryName(job.Project.Assembly)!)]);
         Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");

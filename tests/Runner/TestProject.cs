@@ -13,7 +13,7 @@ namespace ActorOrchestrator.TestRunner;
 internal sealed record TestProject(
     string Name, ImmutableArray<Need> Needs, bool IsSlow = false, bool MostlyWaits = false)
 {
-    public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net10.0", $"{Name}.dll");
+    public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net11.0", $"{Name}.dll");
 
     public bool IsOfLibrary { get; init; }
 

@@ -50,7 +50,7 @@ internal static class TableAlteration
     /// <returns>Null if the parts do not tell what they have replaced.</returns>
     public static TableSchema? Before(TableSchema after, AlterTable[] parts)
     {
-        HashSet<string> added = [.. parts.OfType<AddColumn>().Select(add => add.Column)];
+        HashSet<string> added = [with(StringComparer.Ordinal), .. parts.OfType<AddColumn>().Select(add => add.Column)];
         bool hasPrimaryKey = after.Index(IndexSchema.Primary) is not null;
         bool IsReversible(AlterTable part) => IsHarmless(part) || part switch
         {
@@ -73,7 +73,10 @@ internal static class TableAlteration
     {
         AlterTable[] done = [.. parts.Where(part => part is not ForeignKeyChange && !part.IsIdleIn(before))];
         HashSet<string?> defined =
-            [.. done.Select(part => (part as AddColumn)?.Column ?? (part as ModifyColumn)?.Definition.Column.Name)];
+        [
+            with(StringComparer.Ordinal),
+            .. done.Select(part => (part as AddColumn)?.Column ?? (part as ModifyColumn)?.Definition.Column.Name),
+        ];
         return [.. done.Where(part => part is not MoveColumn move || defined.Contains(move.Column))];
     }
 

@@ -2,6 +2,7 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Connect;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
@@ -182,8 +183,10 @@ internal sealed class MySqlSpec : SourceSpec
 
     public required string Password { get; init; }
 
-    /// <summary>Null for none.</summary>
+    /// <summary>Null if nothing is written; <see cref="TlsPolicy"/> then decides for each host.</summary>
     public required MySql.BinlogTlsOptions? Tls { get; init; }
+
+    public TlsAdvice TlsAdvice { get; init; } = TlsAdvice.FeedFile;
 
     /// <summary>0 derives one.</summary>
     public required uint ServerId { get; init; }
@@ -214,6 +217,11 @@ internal sealed class SinkSpec
     public ImmutableDictionary<string, string> Options { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     public HookSpec? Hook { get; init; }
+
+    /// <summary>Set if it would send plaintext beyond loopback, which the file has not accepted. This is no mistake of
+    /// the reading: commands must still read a stored feed, and a reference may resolve differently on each capture.
+    /// </summary>
+    public Finding? TlsRefusal { get; init; }
 
     /// <summary>How Kafka's missing topics are created; null leaves that to the brokers.</summary>
     public NewTopics? NewTopics { get; init; }

@@ -56,10 +56,9 @@ internal sealed record ReferencePolicy
     public ReferencePolicy Protect(params IEnumerable<string?> paths) =>
         this with { OwnPaths = OwnPaths.AddRange(paths.OfType<string>().Where(path => path is not "")) };
 
-    /// <summary>Adds a secret that has no known path.</summary>
-    /// <param name="secret">Null if there is none.</param>
-    public ReferencePolicy ProtectValue(string? secret) =>
-        secret is null ? this : this with { OwnValues = () => OwnValues().Append(secret) };
+    /// <summary>Adds secrets that have no known path.</summary>
+    public ReferencePolicy ProtectValues(IEnumerable<string> secrets) =>
+        this with { OwnValues = () => OwnValues().Concat(secrets) };
 
     /// <summary>Adds the credentials of a host's etcd client, its embedded server and its migration.</summary>
     public ReferencePolicy ProtectHost(IEtcdClient etcd, IServiceProvider services) =>

@@ -1,3 +1,4 @@
+using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
@@ -10,7 +11,7 @@ internal static class SinkReader
     /// <summary>Kafka's client sends this file to the token endpoint that the feed names.</summary>
     private const string AssertionFile = "sasl.oauthbearer.assertion.file";
 
-    private static readonly Uri Unresolved = new("http://unresolved.invalid");
+    private static readonly Uri Unresolved = new("https://unresolved.invalid");
 
     /// <summary>Parts of the names of options and headers whose values are secrets.</summary>
     private static readonly ImmutableArray<string> SecretWords =
@@ -47,16 +48,47 @@ internal static class SinkReader
         long window = type is SinkSpec.Kafka ? fields.Number("window-bytes", Limits.WindowBytes, 64 << 10, 1 << 30) : 0;
         NewTopics? topics = type is SinkSpec.Kafka ? ReadKafka(fields, format, options) : null;
         ImmutableDictionary<string, string> others = type is SinkSpec.File or SinkSpec.Http ? [] : Others(fields);
+        string? refusal = type switch
+        {
+            SinkSpec.Http => PlaintextRefusal(hook!.Url, fields),
+            SinkSpec.Kafka => PlaintextRefusal(options["brokers"], fields),
+            _ => null,
+        };
         fields.End();
         return new SinkSpec
         {
             Type = type,
             Options = others.AddRange(options),
             Hook = hook,
+            TlsRefusal = refusal is null ? null : new Finding(Finding.TlsRefusedCode, refusal),
             NewTopics = topics,
             WindowBytes = window,
         };
     }
+
+    private static string? PlaintextRefusal(Uri url, Fields fields)
+    {
+        bool isAccepted = fields.Choice("tls", TlsPolicy.Verify, TlsPolicy.Off) is TlsPolicy.Off;
+        return isAccepted || url.Scheme is "https" || TlsPolicy.IsLoopback(url.IdnHost)
+            ? null
+            : "The webhook is not on loopback, and its URL begins with http://. Use https://. To accept that changes "
+                + "cross the network in plaintext, write `tls: off` in sink.";
+    }
+
+    private static string? PlaintextRefusal(string brokers, Fields fields)
+    {
+        bool isLoopback = brokers.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).All(IsLoopbackBroker);
+        return isLoopback || fields.Peek("security.protocol") is not ""
+            ? null
+            : "The brokers are not on loopback, and Kafka's client uses no TLS by default. Write "
+                + "`security.protocol: ssl` or `sasl_ssl` in sink. To accept that changes cross the network in "
+                + "plaintext, write `security.protocol: plaintext`.";
+    }
+
+    /// <summary>A broker may be written with its protocol, as in <c>PLAINTEXT://localhost:9092</c>.</summary>
+    private static bool IsLoopbackBroker(string broker) =>
+        Uri.TryCreate($"tcp://{broker.Split("://")[^1]}", UriKind.Absolute, out Uri? address)
+        && TlsPolicy.IsLoopback(address.IdnHost);
 
     private static ImmutableDictionary<string, string> Others(Fields fields, bool areHeaders = false)
     {

@@ -1,9 +1,11 @@
+using System.Data.Common;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
 using MySqlConnector;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
@@ -12,9 +14,14 @@ namespace ActorOrchestrator.ChangeCapture.Files;
 /// stored, so no stored feed can combine its password with another host (decision 0052).</summary>
 internal sealed class SourceConnection
 {
-    private SourceConnection(MySqlConnectionStringBuilder options)
+    /// <summary>Our own option, since MySqlConnector cannot pin a certificate.</summary>
+    private const string FingerprintsOption = "TlsFingerprints";
+
+    private SourceConnection(string connectionString)
     {
+        MySqlConnectionStringBuilder options = OptionsOf(connectionString, out string fingerprints);
         ImmutableArray<(string Host, int Port)> hosts = HostsOf(options);
+        bool isLoopback = hosts.All(one => TlsPolicy.IsLoopback(one.Host));
         Database = OrNull(options.Database);
 
         // The server quotes the user when it refuses a login, and a mistyped one can contain the password.
@@ -30,10 +37,10 @@ internal sealed class SourceConnection
             Hosts = hosts,
             User = OrNull(options.UserID) ?? throw new FormatException("User is missing."),
             Password = options.Password,
-            Tls = TlsOf(options),
+            Tls = TlsOf(options, fingerprints, isLoopback),
+            TlsAdvice = TlsAdvice.ConnectionString,
             ServerId = 0,
-            AllowsPublicKeyRetrieval =
-                options.AllowPublicKeyRetrieval || hosts.All(one => SourceReader.IsLoopback(one.Host)),
+            AllowsPublicKeyRetrieval = options.AllowPublicKeyRetrieval || isLoopback,
             ServerPublicKeyPem = Load("ServerRsaPublicKeyFile", options.ServerRsaPublicKeyFile, File.ReadAllText),
             Conventions = ConventionsOf(options),
         };
@@ -52,11 +59,15 @@ internal sealed class SourceConnection
         ArgumentException.ThrowIfNullOrWhiteSpace(connectionString);
         try
         {
-            return new SourceConnection(OptionsOf(connectionString));
+            return new SourceConnection(connectionString);
         }
         catch (FormatException invalid)
         {
             throw WithoutCause(invalid.Message);
+        }
+        catch (BinlogException invalid)
+        {
+            throw WithoutCause($"Its TLS options do not fit together. {invalid.Detail}");
         }
 
         // A cause may quote part of the connection string.
@@ -86,12 +97,15 @@ internal sealed class SourceConnection
 
     private static string? OrNull(string value) => value is "" ? null : value;
 
-    private static MySqlConnectionStringBuilder OptionsOf(string connectionString)
+    private static MySqlConnectionStringBuilder OptionsOf(string connectionString, out string fingerprints)
     {
         MySqlConnectionStringBuilder options;
         try
         {
-            options = new MySqlConnectionStringBuilder(connectionString);
+            var all = new DbConnectionStringBuilder { ConnectionString = connectionString };
+            fingerprints = all.TryGetValue(FingerprintsOption, out object? value) ? $"{value}" : "";
+            options = new MySqlConnectionStringBuilder(
+                all.Remove(FingerprintsOption) ? all.ConnectionString : connectionString);
         }
         catch (Exception invalid) when (invalid is ArgumentException or FormatException or InvalidOperationException
             or OverflowException)
@@ -153,21 +167,40 @@ internal sealed class SourceConnection
         return new(guids, (DateTimeKind)options.DateTimeKind, options.ConvertZeroDateTime);
     }
 
-    private static BinlogTlsOptions? TlsOf(MySqlConnectionStringBuilder options)
+    /// <summary>Translates the driver's options for <see cref="TlsPolicy"/>.</summary>
+    private static BinlogTlsOptions? TlsOf(MySqlConnectionStringBuilder options, string fingerprints, bool isLoopback)
     {
-        if (options.SslMode is MySqlSslMode.None)
+        bool isVerified = options.SslMode is MySqlSslMode.VerifyCA or MySqlSslMode.VerifyFull;
+        bool isOff = options.SslMode is MySqlSslMode.None;
+        if (fingerprints is not "" && (isVerified || isOff || !TlsPolicy.AreFingerprints(fingerprints)))
         {
-            return null;
+            throw new FormatException(
+                $"Each of {FingerprintsOption} must be sha256: and 64 hexadecimal digits, and SslMode must be Required "
+                + "or left out.");
+        }
+
+        if (isOff)
+        {
+            return TlsPolicy.Read(TlsPolicy.Off, new BinlogTlsOptions());
         }
 
         RequireSupportedTls(options);
         BinlogTlsOptions client =
             Load("CertificateFile", options.CertificateFile, path => ReadPkcs12(path, options.CertificatePassword))
             ?? new BinlogTlsOptions { CertificateFile = OrNull(options.SslCert), KeyFile = OrNull(options.SslKey) };
-        return client with
+        BinlogTlsOptions certificates = client with { CaFile = OrNull(options.SslCa) };
+
+        // The driver's default, Preferred, accepts any server. Beyond loopback, it counts only if it is written.
+        bool isDefault = !options.ContainsKey(nameof(options.SslMode)) && !isLoopback;
+        if (fingerprints is not "" || isDefault)
+        {
+            return TlsPolicy.Read(fingerprints, certificates);
+        }
+
+        // Unlike tls: verify-ca, the driver's VerifyCA may rely on the system's CAs.
+        return certificates with
         {
             IsOptional = options.SslMode is MySqlSslMode.Preferred,
-            CaFile = OrNull(options.SslCa),
             Verification = options.SslMode switch
             {
                 MySqlSslMode.VerifyFull => TlsVerification.Identity,

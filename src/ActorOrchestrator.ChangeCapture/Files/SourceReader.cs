@@ -1,7 +1,7 @@
-using System.Net;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Mapping;
 using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 
@@ -35,9 +35,6 @@ internal static class SourceReader
         && uri is { PathAndQuery: "/", UserInfo: "", Host: not "", Port: not 0 }
             ? (uri.IdnHost, uri.Port < 0 ? defaultPort : uri.Port)
             : throw new FormatException("Each server must be a host with an optional port, such as db1:3306.");
-
-    public static bool IsLoopback(string host) =>
-        host is "localhost" || (IPAddress.TryParse(host, out IPAddress? address) && IPAddress.IsLoopback(address));
 
     private static MySqlSpec? ReadDeclared(Fields fields, string feed)
     {
@@ -85,7 +82,7 @@ internal static class SourceReader
             Hosts = hosts,
             User = fields.Require("user", "feed").Text("user"),
             Password = fields.TakeNamedSecret("password").Secret("password").Text("password"),
-            Tls = TlsOf(fields, hosts.All(host => IsLoopback(host.Host))),
+            Tls = TlsOf(fields),
             ServerId = (uint)fields.Number("server-id", 0, 1, uint.MaxValue),
             Conventions = new ValueConventions
             {
@@ -94,41 +91,32 @@ internal static class SourceReader
         };
     }
 
-    private static BinlogTlsOptions? TlsOf(Fields fields, bool isLocal)
+    private static BinlogTlsOptions? TlsOf(Fields fields)
     {
-        var tls = new BinlogTlsOptions
+        var certificates = new BinlogTlsOptions
         {
-            CaFile = fields.FilePath("ca"),
-            CertificateFile = fields.FilePath("certificate"),
-            KeyFile = fields.FilePath("key"),
+            CaFile = PathOf("ca"),
+            CertificateFile = PathOf("certificate"),
+            KeyFile = PathOf("key"),
         };
-        string chosen = fields.Choice("tls", "off", "required", "verify-ca", "verify");
-        string mode = fields.Has("tls") ? chosen
-            : fields.Has("ca") ? "verify"
-            : isLocal && !fields.Has("certificate") ? "off"
-            : "required";
-        if (fields.Has("ca") && mode is not ("verify" or "verify-ca"))
+        if (fields.Has("certificate") != fields.Has("key"))
         {
-            fields.Wrong("ca", "It has an effect only with tls: verify-ca or verify.");
+            fields.Wrong("certificate", "It must be given together with key.");
         }
 
-        // Anybody can get a certificate for some name from one of the system's authorities.
-        if (mode is "verify-ca")
+        // Whoever writes ca expects TLS, also on loopback, and also if the value is empty.
+        string mode = fields.Word("tls");
+        try
         {
-            fields.Require("ca", "ca.pem");
+            return TlsPolicy.Read(mode is "" && fields.Has("ca") ? TlsPolicy.Verify : mode, certificates);
+        }
+        catch (BinlogException invalid)
+        {
+            fields.Wrong("tls", invalid.Detail);
+            return null;
         }
 
-        if (fields.Has("certificate") != fields.Has("key") || (fields.Has("key") && mode is "off"))
-        {
-            fields.Wrong("certificate", "It needs key, and tls: required, verify-ca or verify.");
-        }
-
-        tls.Verification = mode switch
-        {
-            "verify" => TlsVerification.Identity,
-            "verify-ca" => TlsVerification.Authority,
-            _ => TlsVerification.None,
-        };
-        return mode is "off" ? null : tls;
+        // In a reading that resolves no references, a reference stands for its file.
+        string PathOf(string name) => fields.FilePath(name) ?? fields.Peek(name);
     }
 }

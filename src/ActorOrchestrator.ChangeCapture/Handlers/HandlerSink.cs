@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -44,6 +45,13 @@ internal sealed class HandlerSink(
 
     public async ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
     {
+        if (feed.StatusKey is { } status && !batch.IsEmpty)
+        {
+            // The batch is delivered again until the stored checkpoint has reached its last change.
+            RetriedWork.Current =
+                new RetriedWork(new IdHold([status]) { Member = ["checkpoint", "ts"], Below = batch.Span[^1].Ts });
+        }
+
         try
         {
             await DeliverInPartsAsync(Schema?.Upgrades.Apply(batch) ?? batch, cancel).ConfigureAwait(false);

@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Entities;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
@@ -61,7 +62,15 @@ internal sealed record JobCommand(
 
     public static Store<T> ForEntities<T>(EntityCallClient entities)
         where T : class =>
-        (entity, message, id, cancel) => entities.EnqueueAsync(entities.Pack(entity, message), id, cancel);
+        (entity, message, id, cancel) =>
+        {
+            // The id waits for the feed's checkpoint, so it need not be remembered for a day as well.
+            Envelope command = entities.Pack(entity, message) with
+            {
+                DuplicateWindow = entities.Kind.Options.DuplicateWindow,
+            };
+            return entities.EnqueueAsync(command, id, cancel);
+        };
 
     /// <summary>The id by which the job's inbox ignores a redelivery.</summary>
     /// <remarks>Two different changes must never share an id, or the second would be lost. Ts and Number alone do not

@@ -44,7 +44,8 @@ internal sealed class DefinitionPages
         var tables = ImmutableDictionary.CreateRange(
             from entry in all
             where entry.Table is not ""
-            group entry by (entry.Sql, string.Join(',', entry.Typed ?? []), DeclarationsOf(entry)) into same
+            group entry by (entry.Sql, string.Join(',', entry.Typed ?? [with(StringComparer.Ordinal)]),
+                DeclarationsOf(entry)) into same
             let definition = same.First().Parse()
             from entry in same
             select KeyValuePair.Create(entry.Name, definition));

@@ -24,6 +24,8 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
         IsVisitor = true,
     }.Open();
 
+    public FeedSpec Spec => spec;
+
     /// <summary>All that is wrong with both ends.</summary>
     public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop)
     {
@@ -211,6 +213,11 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
 
     private async Task<ImmutableArray<Finding>> CheckSinkAsync(CancellationToken stop)
     {
+        if (spec.Sink.TlsRefusal is { } refusal)
+        {
+            return [refusal];
+        }
+
         if (!scope.Sinks.TryGetValue(spec.Sink.Type, out Func<SinkContext, IChangeSink>? make))
         {
             string known = string.Join(", ", scope.Sinks.Keys.Order(StringComparer.Ordinal));

@@ -166,6 +166,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl)
         {
             Identity = (feed.Id, board.Status.RequestDone),
+            StatusKey = $"{scope.Keys.Statuses.At(order.Name).Key}",
             Ids = board.Status.SinkIds,
             Remember = ids => board.Change(status => status with { SinkIds = ids }),
             Lost = reason =>
@@ -313,6 +314,11 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
 
     private IChangeSink Make(SinkContext context)
     {
+        if (context.Spec.Sink.TlsRefusal is { } refusal)
+        {
+            throw new FeedException(refusal.Code, refusal.Reason, isFinal: false);
+        }
+
         try
         {
             return scope.Sinks[context.Spec.Sink.Type](context);

@@ -145,6 +145,9 @@ public sealed class SinkContext
     /// snapshot that was asked for.</summary>
     internal (string Feed, long Request) Identity { get; set; } = ("", 0);
 
+    /// <summary>The key of the feed's <see cref="Keys.StatusRecord"/>; null if it has none, as in a test.</summary>
+    internal string? StatusKey { get; init; }
+
     /// <summary>Takes the sign that a part of the batch is durable, with the number of its changes if it is known.
     /// </summary>
     internal Action<int> Answered { get; set; } = static _ => { };

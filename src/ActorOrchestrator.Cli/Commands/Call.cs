@@ -36,6 +36,23 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
         }
     }
 
+    /// <summary>The cluster secret, for a verb that hands out something that is derived from it.</summary>
+    /// <exception cref="CliException">AO-SRV-7209: there is none that another process could have.</exception>
+    public SecretRing ReadSecret()
+    {
+        try
+        {
+            SecretRing ring = settings.Secret.Read();
+            return settings.Secret.IsTemporary
+                ? throw CliException.Usage("AO-SRV-7209", "No secret can be saved in the user's home folder.")
+                : ring;
+        }
+        catch (IOException unusable)
+        {
+            throw CliException.Usage("AO-SRV-7209", unusable.Message);
+        }
+    }
+
     /// <summary>A client of the cluster's members; the verb disposes it.</summary>
     /// <param name="withCaptures">Whether, without <c>--root</c>, the members that run feeds count too.</param>
     public ClusterClient ConnectCluster(bool withCaptures = false) =>
@@ -104,7 +121,7 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
         }
 
         new Printer(OutputFormat.Table, shell.Screen, shell.Error, shell.Error, shell.Time).Print(preview);
-        await shell.Error.WriteAsync("Continue? [y/N] ");
+        await shell.Error.WriteAsync("Continue? [y/N] ", CancellationToken.None);
         try
         {
             string? answer = await shell.ReadLineAsync(stop);
@@ -112,7 +129,8 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
         }
         catch (OperationCanceledException)
         {
-            await shell.Error.WriteLineAsync(); // What comes next does not stand behind the question.
+            // What comes next does not stand behind the question.
+            await shell.Error.WriteLineAsync(CancellationToken.None);
             throw;
         }
     }

@@ -16,6 +16,7 @@ using ActorOrchestrator.Cli.Commands.Member;
 using ActorOrchestrator.Cli.Commands.Migration;
 using ActorOrchestrator.Cli.Commands.Quarantine;
 using ActorOrchestrator.Cli.Commands.Schedule;
+using ActorOrchestrator.Cli.Commands.Secrets;
 using ActorOrchestrator.Cli.Commands.Store;
 using ActorOrchestrator.Cli.Commands.Tree;
 
@@ -38,9 +39,10 @@ internal static class CommandTree
             new StatusVerb(),
             new ExplainVerb(),
             new EventsVerb(),
-            new Command("entity", "Lists, inspects and deletes the entities of an application.")
+            new Command("entity", "Lists, inspects, exports and deletes the entities of an application.")
             {
-                new EntityList(), new EntityShow(), new EntityDelete(),
+                new EntityList(), new EntityShow(), new EntityDelete(), new EntityErase(), new EntityExport(),
+                new EntityImport(),
             },
             JobVerb.Tree(),
             new Command("inbox", "The durable commands, reminders and dead letters of jobs and entities.")
@@ -86,10 +88,14 @@ internal static class CommandTree
                 new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv(),
             },
             Store(),
-            new ErrorVerb(),
-            new HelpVerb(),
-            new CompletionVerb(),
-            new VersionVerb(),
+            new Command("secret", "The cluster secret, which protects the store, the API and stored passwords.")
+            {
+                new SecretCreate { UsesSecret = false }, new SecretShow(), new SecretExport(),
+            },
+            new ErrorVerb { UsesSecret = false },
+            new HelpVerb { UsesSecret = false },
+            new CompletionVerb { UsesSecret = false },
+            new VersionVerb { UsesSecret = false },
         };
         foreach (Option option in globals.All)
         {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Cli.Serving;
 
 namespace ActorOrchestrator.Cli.Commands;
 
@@ -18,7 +19,14 @@ internal sealed class GlobalOptions
         Setting("--cacert", "PEM file with the trusted CA certificates.", "FILE"),
         Setting("--cert", "PEM file with the client certificate.", "FILE"),
         Setting("--key", "PEM file with the client certificate's key.", "FILE"),
+        Setting("--secret-key-file", "The file with the cluster secret; ~/.config/ao/secret.key by default.", "FILE"),
     ];
+
+    private readonly Option<bool> _insecure = new("--insecure")
+    {
+        Description = "Allows plaintext beyond loopback for the HTTP API, its token and etcd's password.",
+        Recursive = true,
+    };
 
     private readonly Option<bool> _yes = new("--yes", "-y")
     {
@@ -33,7 +41,7 @@ internal sealed class GlobalOptions
     };
 
     /// <summary>All of them, for the root.</summary>
-    public IEnumerable<Option> All => [.. _settings, _yes, _dryRun];
+    public IEnumerable<Option> All => [.. _settings, _insecure, _yes, _dryRun];
 
     /// <summary>Reads them, wherever they were said.</summary>
     /// <exception cref="CliException">One is not usable.</exception>
@@ -42,10 +50,12 @@ internal sealed class GlobalOptions
 
     /// <summary>Where they are said.</summary>
     public SettingSources Sources(ParseResult parsed, Shell shell) => new(
-        name => parsed.GetResult(Find(name)) is { Implicit: false, Tokens: [var last, ..] } ? last.Value : null,
-        shell.Variable,
-        Profile(shell),
-        DevFolder.ReadEndpoints(shell.Folder));
+        name => Typed(parsed, name), shell.Variable, Profile(shell), DevFolder.ReadEndpoints(shell.Folder))
+    {
+        Folder = shell.Folder,
+        SecretLog = new LineLog(new LogSetting(), shell),
+        DefaultEndpoint = () => DefaultStore.Find(ProfilePath(shell)),
+    };
 
     /// <returns>Null if the user has no home folder.</returns>
     public static string? ProfilePath(Shell shell)
@@ -53,6 +63,16 @@ internal sealed class GlobalOptions
         string? home = shell.Variable("HOME") ?? shell.Variable("USERPROFILE");
         string? folder = shell.Variable("XDG_CONFIG_HOME") ?? (home is null ? null : Path.Combine(home, ".config"));
         return folder is null ? null : Path.Combine(folder, "ao", "config");
+    }
+
+    private string? Typed(ParseResult parsed, string name)
+    {
+        if (name is "insecure")
+        {
+            return parsed.GetResult(_insecure) is { Implicit: false } ? $"{parsed.GetValue(_insecure)}" : null;
+        }
+
+        return parsed.GetResult(Find(name)) is { Implicit: false, Tokens: [var last, ..] } ? last.Value : null;
     }
 
     private Option<string> Find(string name) => _settings.First(option => option.Name.AsSpan(2).SequenceEqual(name));

@@ -72,7 +72,7 @@ internal sealed class KeyArguments
         [new("key", IsLong: true), new("value", IsLong: true), "revision", "version", "lease"];
 
     /// <summary>Pairs as a table.</summary>
-    public static Report Pairs(IEnumerable<KeyValue> pairs) => new(PairColumns, [.. pairs.Select(Pair)]);
+    public static Report Pairs(IReadOnlyList<KeyValue> pairs) => new(PairColumns, new LazyRows<KeyValue>(pairs, Pair));
 
     /// <summary>A pair as a row.</summary>
     public static Row Pair(KeyValue pair) => new(

@@ -11,7 +11,7 @@ internal static class RootHelp
     // The commands of dm can be run without that word, so the most common ones are listed too.
     private static readonly ImmutableArray<(string Title, string[] Names)> Groups =
     [
-        ("Cluster commands", ["status", "dev", "node", "dashboard", "member", "leader", "events", "explain"]),
+        ("Cluster commands", ["status", "dev", "node", "dashboard", "member", "leader", "secret", "events", "explain"]),
         ("Entity, job and reactor commands", ["entity", "job", "inbox", "schedule", "tree", "quarantine", "watch"]),
         ("MySQL migration commands", ["task", "source", "dm"]),
         ("Change data capture commands", ["feed"]),

@@ -19,6 +19,9 @@ internal abstract class Verb : Command
     /// <summary>What somebody could type.</summary>
     public string Example { get; }
 
+    /// <summary>False if it works while the file of the cluster secret is missing.</summary>
+    public bool UsesSecret { get; init; } = true;
+
     /// <summary>Does it.</summary>
     /// <returns>One of <see cref="ExitCodes"/>.</returns>
     /// <exception cref="CliException">It cannot be done.</exception>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Views;
@@ -26,10 +27,7 @@ internal sealed class ClusterClient : IAsyncDisposable
         (_etcd, _settings, _time) = (etcd, settings, time);
         var shown = new DashboardOptions { ShowsTasksAndFeeds = withCaptures && !settings.IsRootGiven };
         Subject = Subjects.Of(etcd, settings.Root, shown.Web);
-        _nodes = new NodeClient(settings.Timeout, time, new ApiToken(etcd, settings.Root), settings.CaFile)
-        {
-            RootOf = member => RootOf(member),
-        };
+        _nodes = new NodeClient(settings.Timeout, time, WebSecurity.Of(settings));
     }
 
     public Subject Subject { get; }

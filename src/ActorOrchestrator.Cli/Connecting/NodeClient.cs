@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Reading;
 
@@ -7,31 +8,26 @@ namespace ActorOrchestrator.Cli.Connecting;
 /// <summary>The dashboard's client of members, with the errors of the tool.</summary>
 internal sealed class NodeClient : IDisposable
 {
-    private readonly TokenHandler _handler;
+    private readonly SocketsHttpHandler _handler;
     private readonly MemberClient _members;
 
     /// <param name="timeout">How long an answer may take.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="token">Is read when a member wants to see it; null for none.</param>
-    /// <param name="caFile">See <see cref="MemberTrust"/>.</param>
-    public NodeClient(TimeSpan timeout, TimeProvider time, ApiToken? token = null, string? caFile = null)
+    /// <param name="security">The token, and whom it trusts.</param>
+    public NodeClient(TimeSpan timeout, TimeProvider time, WebSecurity security)
     {
-        // Members are reached directly: a proxy of the environment does not know this machine's own ports.
-        var sockets = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        MemberTrust.AddTo(sockets, caFile);
-        _handler = new TokenHandler(token) { InnerHandler = sockets };
+        _handler = MemberTrust.CreateHandler(security.Secret, security.CaFile);
         _members = new MemberClient(
-            () => new HttpClient(_handler, disposeHandler: false) { Timeout = Timeout.InfiniteTimeSpan }, time)
+            () => new HttpClient(_handler, disposeHandler: false) { Timeout = Timeout.InfiniteTimeSpan },
+            security.Secret, time)
         {
             ReadTimeout = timeout,
             CommandTimeout = timeout,
+            Insecure = security.Insecure,
         };
     }
 
     public MemberClient Members => _members;
-
-    /// <summary>Tells the root of a member whose cluster is not that of the token.</summary>
-    public Func<MemberInfo, KeyPrefix?> RootOf { get; init; } = _ => null;
 
     /// <summary>Reads a route, such as <c>/status</c>.</summary>
     /// <exception cref="CliException">AO-CLI-9201: it does not answer; or what the member says.</exception>
@@ -46,10 +42,9 @@ internal sealed class NodeClient : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _handler.Dispose();
 
-    private ClusterMember Addressee(MemberInfo member) =>
+    private static ClusterMember Addressee(MemberInfo member) =>
         new(member.Id, member.Address, member.Version, member.StartedAt, Place: null, Lease: "")
         {
-            Root = RootOf(member)?.Text ?? "",
             Incarnation = member.Incarnation,
         };
 

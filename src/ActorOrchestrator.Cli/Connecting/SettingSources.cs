@@ -1,5 +1,6 @@
 using ActorOrchestrator.Cli.Grammar;
 using ActorOrchestrator.Cli.Output;
+using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
@@ -11,13 +12,23 @@ namespace ActorOrchestrator.Cli.Connecting;
 internal sealed record SettingSources(
     Func<string, string?> Option, Func<string, string?> Variable, string Profile, string? DevEndpoints)
 {
-    private const string Default = "http://127.0.0.1:2379";
-
     private static readonly ImmutableArray<string> Names =
-        ["endpoints", "root", "output", "timeout", "user", "password", "cacert", "cert", "key"];
+    [
+        "endpoints", "root", "output", "timeout", "user", "password", "cacert", "cert", "key", "secret-key-file",
+        "insecure",
+    ];
 
     // Of the sample that ao dev and ao node run.
     public const string DefaultRoot = "/dm/default/";
+
+    /// <summary>What a relative path of the secret begins at.</summary>
+    public string Folder { get; init; } = ".";
+
+    /// <summary>Is told if the secret's file becomes unusable while a command runs.</summary>
+    public ILogger? SecretLog { get; init; }
+
+    /// <summary>Is asked only if nothing names the endpoints.</summary>
+    public Func<EtcdEndpoint> DefaultEndpoint { get; init; } = () => DefaultStore.Find(profile: null);
 
     /// <summary>Reads them all.</summary>
     /// <exception cref="CliException">A value is not usable; the message says which one, and where it was
@@ -26,7 +37,7 @@ internal sealed record SettingSources(
     {
         (string Text, string From) endpoints = Find("endpoints")
             ?? (DevEndpoints is { } dev ? (dev, $"{DevFolder.Name}/, left by ao dev")
-                : (Default, "the default"));
+                : ($"{DefaultEndpoint()}", "the default"));
         (string? user, string? password) = Credentials(Find("user")?.Text, Find("password")?.Text);
         return new Settings
         {
@@ -45,6 +56,9 @@ internal sealed record SettingSources(
             CaFile = Find("cacert")?.Text,
             CertificateFile = Find("cert")?.Text,
             KeyFile = Find("key")?.Text,
+            Secret = ClusterSecret.Find(
+                Find("secret-key-file") is { } file ? Path.Combine(Folder, file.Text) : null, SecretLog),
+            Insecure = Find("insecure") is { } insecure && Parse("insecure", insecure, bool.Parse),
         };
     }
 
@@ -73,7 +87,7 @@ internal sealed record SettingSources(
 
     private (string Text, string From)? Find(string name)
     {
-        string variable = $"AO_{name.ToUpperInvariant()}";
+        string variable = $"AO_{name.ToUpperInvariant().Replace('-', '_')}";
         return Option(name) is { } typed ? (typed, $"--{name}")
             : Variable(variable) is { Length: > 0 } set ? (set, variable)
             : Line(name) is { } line ? (line, "the profile")

@@ -50,15 +50,23 @@ internal sealed record Settings
     /// <summary>PEM file with its key.</summary>
     public string? KeyFile { get; init; }
 
-    /// <summary>The login and the certificates for another <c>ao</c>. Unlike a command line, variables are hidden from
-    /// other users.</summary>
-    public IReadOnlyDictionary<string, string> LoginVariables()
+    /// <summary>The cluster secret, which is read when it is needed.</summary>
+    public ClusterSecret Secret { get => field ??= ClusterSecret.Find(); init; }
+
+    /// <summary>Whether a token, a password and a member's API may use plaintext beyond loopback.</summary>
+    public bool Insecure { get; init; }
+
+    /// <summary>The secret for another <c>ao</c>, and if asked the login and the certificates. Unlike a command line,
+    /// variables are hidden from other users.</summary>
+    public IReadOnlyDictionary<string, string> Variables(bool withLogin)
     {
-        (string Name, string? Value)[] all =
+        (string Name, string? Value)[] login =
         [
             ("AO_USER", User), ("AO_PASSWORD", Password), ("AO_CACERT", CaFile), ("AO_CERT", CertificateFile),
-            ("AO_KEY", KeyFile),
+            ("AO_KEY", KeyFile), ("AO_INSECURE", Insecure ? "true" : null),
         ];
+        (string Name, string? Value)[] all =
+            [(ClusterSecret.Setting, Secret.IsShared ? Secret.Path : null), .. withLogin ? login : []];
         return all.Where(one => one.Value is not null)
             .ToDictionary(one => one.Name, one => one.Value!, StringComparer.Ordinal);
     }
@@ -72,6 +80,8 @@ internal sealed record Settings
             Time = time,
             User = User,
             Password = Password,
+            Insecure = Insecure,
+            Secret = Secret,
             Tls = new EtcdTlsOptions { CaFile = CaFile, CertificateFile = CertificateFile, KeyFile = KeyFile },
         };
         foreach (EtcdEndpoint endpoint in Endpoints.Endpoints)

@@ -9,13 +9,14 @@ namespace ActorOrchestrator.Cli.Dev;
 /// <summary>Looks at a whole cluster: at the work by its keys, at the members by their API.</summary>
 /// <param name="etcd">Its store; it is not disposed of.</param>
 /// <param name="options">The cluster.</param>
+/// <param name="security">For calling its members.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterWatch(IEtcdClient etcd, MigrationOptions options, TimeProvider time) : IDisposable
+internal sealed class ClusterWatch(IEtcdClient etcd, MigrationOptions options, WebSecurity security, TimeProvider time)
+    : IDisposable
 {
     private readonly DmKeys _keys = DmKeys.Of(options.Cluster);
     private readonly Lock _gate = new();
-    private readonly NodeClient _client =
-        new(Limits.LastLook, time, new ApiToken(etcd, DmKeys.Of(options.Cluster).Root));
+    private readonly NodeClient _client = new(Limits.LastLook, time, security);
     private readonly Dictionary<string, MemberView> _members = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _seen = new(StringComparer.Ordinal);
     private ImmutableArray<NodeEvent> _events = [];

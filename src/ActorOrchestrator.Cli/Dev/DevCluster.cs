@@ -71,7 +71,9 @@ internal sealed class DevCluster : IAsyncDisposable
             // People expect the usual port; who runs it once needs none in particular.
             int port = !setting.IsOnce && FreePorts.IsFree(UsualPort) ? UsualPort : 0;
             string data = Path.Combine(all, "etcd");
-            ImmutableArray<string> program = setting.IsRealEtcd ? DevEtcd.Real : DevEtcd.Embedded;
+            EtcdProgram program = setting.IsRealEtcd
+                ? EtcdProgram.Real()
+                : EtcdProgram.Embedded(setting.Secret) with { HasTls = !setting.Insecure };
             DevEtcd etcd = await DevEtcd.StartAsync(program, data, setting.EtcdMembers, port, time, stop);
             return new DevCluster(folder, etcd.Address, setting, etcd, all, temporary);
         }
@@ -102,6 +104,25 @@ internal sealed class DevCluster : IAsyncDisposable
     {
         _capacity = capacity;
         Nodes = [.. Enumerable.Range(1, count).Select(number => StartNode($"n{number}", time))];
+    }
+
+    /// <summary>Runs work that waits for a leader, and cancels it when no member is left to become one.</summary>
+    /// <exception cref="CliException">AO-CLI-9112: all members have exited, with the last lines of the first.
+    /// </exception>
+    public async Task WhileNodesRunAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    {
+        using var abandon = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task working = work(abandon.Token);
+        await Task.WhenAny(working, Task.WhenAll(Nodes.Select(node => node.Process.Ended)));
+        if (working.IsCompleted || stop.IsCancellationRequested)
+        {
+            await working;
+            return;
+        }
+
+        await abandon.CancelAsync();
+        await working.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        throw new CliException("AO-CLI-9112", details: Nodes[0].Process.Log);
     }
 
     /// <summary>Ends a member at once, as a power cut does.</summary>

@@ -22,6 +22,7 @@ internal static class DevDashboard
         var page = new DashboardSetting(setting.Root)
         {
             Listen = setting.DashboardPort is { } port ? new(System.Net.IPAddress.Loopback, port) : null,
+            Security = WebSecurity.Of(call.Settings),
             AllowsCommands = setting.AllowsCommands,
             References = ReferenceOptions.ProtectOwn(ReferencePolicy.Unconfined, call),
             AlwaysPolls = !setting.IsOnce,
@@ -29,7 +30,9 @@ internal static class DevDashboard
             LogLevel = LogLevel.None, // Lines of a log would tear the screen; the page shows what fails.
         };
         DashboardServer server = await DashboardServer.StartAsync(page, etcd, call.Shell.Time, stop);
-        call.Progress($"The dashboard is at {server.Address}");
+
+        // The output of a single run often ends in the log of a build.
+        call.Progress($"The dashboard is at {(setting.IsOnce ? server.Address : server.SignInLink)}");
         DashboardVerb.TellOfAbsence(call);
         return server;
     }

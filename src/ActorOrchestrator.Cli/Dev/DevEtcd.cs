@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using ActorOrchestrator.Cli.Serving;
 
 namespace ActorOrchestrator.Cli.Dev;
 
@@ -15,14 +14,6 @@ internal sealed class DevEtcd : IAsyncDisposable
 
     private DevEtcd(ImmutableArray<EtcdProcess> members) => Members = members;
 
-    /// <summary>The program: the server that is in ao.</summary>
-    public static ImmutableArray<string> Embedded => [.. Programs.Ao, ServerProcess.Verb];
-
-    /// <summary>The program: etcd itself.</summary>
-    /// <exception cref="CliException">AO-CLI-9100: it is not installed.</exception>
-    public static ImmutableArray<string> Real =>
-        [Programs.Find("etcd", Environment.GetEnvironmentVariable("PATH")) ?? throw new CliException("AO-CLI-9100")];
-
     /// <summary>Its members.</summary>
     public ImmutableArray<EtcdProcess> Members { get; private set; }
 
@@ -30,7 +21,7 @@ internal sealed class DevEtcd : IAsyncDisposable
     public EtcdAddress Address => new([.. Members.Select(member => member.Endpoint)]);
 
     /// <summary>Starts it, and waits until every member serves.</summary>
-    /// <param name="program"><see cref="Embedded"/> or <see cref="Real"/>: they have the same flags.</param>
+    /// <param name="program">Ours or etcd itself: they have the same flags.</param>
     /// <param name="folder">Its data; made if it is not there, and kept.</param>
     /// <param name="members">How many members it has.</param>
     /// <param name="port">The first member's port for clients; 0 takes a free one.</param>
@@ -39,8 +30,7 @@ internal sealed class DevEtcd : IAsyncDisposable
     /// <exception cref="CliException">AO-CLI-9003: the folder has another number of members. AO-CLI-9101: a member
     /// ended, with its last lines. AO-CLI-9102: it does not serve.</exception>
     public static async Task<DevEtcd> StartAsync(
-        ImmutableArray<string> program, string folder, int members, int port, TimeProvider time,
-        CancellationToken stop)
+        EtcdProgram program, string folder, int members, int port, TimeProvider time, CancellationToken stop)
     {
         ImmutableArray<int> known = KnownPeerPorts(folder, members);
         for (int clash = 1; ; clash++)
@@ -112,8 +102,7 @@ internal sealed class DevEtcd : IAsyncDisposable
     }
 
     private static DevEtcd Start(
-        ImmutableArray<string> program, string folder, ImmutableArray<int> clients, ImmutableArray<int> peers,
-        TimeProvider time)
+        EtcdProgram program, string folder, ImmutableArray<int> clients, ImmutableArray<int> peers, TimeProvider time)
     {
         string[] names = [.. peers.Select((_, at) => $"e{at + 1}")];
         string cluster = string.Join(',', names.Zip(peers, (name, peer) => $"{name}={Loopback(peer)}"));
@@ -127,7 +116,7 @@ internal sealed class DevEtcd : IAsyncDisposable
             name,
             Loopback(clients[at]),
             [
-                .. program,
+                .. program.Command,
                 $"--name={name}",
                 $"--data-dir={(peers.Length > 1 ? Path.Combine(folder, name) : folder)}",
                 $"--listen-client-urls={Loopback(clients[at])}",
@@ -137,6 +126,8 @@ internal sealed class DevEtcd : IAsyncDisposable
                 $"--initial-cluster={cluster}",
             ],
             time))]);
+
+        EtcdEndpoint Loopback(int port) => new(IPAddress.Loopback.ToString(), port, program.HasTls);
     }
 
     /// <returns>None for a new folder, or one of a single member.</returns>
@@ -162,6 +153,4 @@ internal sealed class DevEtcd : IAsyncDisposable
             Directory.Delete(data, recursive: true);
         }
     }
-
-    private static EtcdEndpoint Loopback(int port) => new(IPAddress.Loopback.ToString(), port, Tls: false);
 }

@@ -50,8 +50,13 @@ internal sealed record DevSetting
     /// <summary>Where everything keeps its data; null for a folder that is deleted afterwards.</summary>
     public string? Data { get; init; }
 
-    /// <summary>The variables with which members log in to etcd; null for none.</summary>
-    public IReadOnlyDictionary<string, string>? Login { get; init; }
+    public ClusterSecret Secret { get => field ??= ClusterSecret.Find(); init; }
+
+    /// <summary>Whether its own etcd serves plaintext.</summary>
+    public bool Insecure { get; init; }
+
+    /// <summary>The variables with which members find the secret and log in to etcd; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? Variables { get; init; }
 
     /// <summary>Whether the web page is served.</summary>
     public bool HasDashboard { get; init; } = true;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Cli.Commands;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Top;
 
 namespace ActorOrchestrator.Cli.Dev;
@@ -12,7 +13,7 @@ internal static class DevShow
         Call call, DevSetting setting, DevCluster cluster, IEtcdClient etcd, IDevJob job, Task feed,
         MergeWithJobs? jobs, CancellationToken stop)
     {
-        using var watch = new ClusterWatch(etcd, setting.Migration, call.Shell.Time);
+        using var watch = new ClusterWatch(etcd, setting.Migration, WebSecurity.Of(call.Settings), call.Shell.Time);
         using LiveScreen? screen = setting.IsOnce ? null : new LiveScreen(call.Shell);
         var keys = new LiveKeys(call.Shell, cluster);
         var steps = new ClusterSteps();

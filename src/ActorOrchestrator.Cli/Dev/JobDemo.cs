@@ -18,7 +18,7 @@ internal sealed class JobDemo(Call call, DevCluster cluster, IEtcdClient etcd)
         call.Progress($"etcd is at {cluster.Address}.");
         await using IEtcdClient etcd = cluster.Connect(call);
         await using DashboardServer? page = await DevDashboard.StartAsync(call, setting, etcd, stop);
-        cluster.Dashboard = page?.Address;
+        cluster.Dashboard = page?.SignInLink;
         cluster.StartNodes(setting.Nodes, 1, time);
         var demo = new JobDemo(call, cluster, etcd);
         await (setting.IsOnce ? demo.FailOverAsync(stop) : demo.ShowAsync(stop));

@@ -19,7 +19,7 @@ internal sealed record NodeProcess(string Name, ChildProcess Process) : IAsyncDi
                 .. Programs.Ao, "node", "--name", name, "--endpoints", $"{etcd}", "--root", $"{setting.Root}",
                 "--data", data, "--capacity", $"{capacity}", "--with", setting.Work,
             ],
-            Limits.NodeStop, time, variables: setting.Login));
+            Limits.NodeStop, time, variables: setting.Variables));
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => Process.DisposeAsync();

@@ -14,7 +14,9 @@ internal sealed class LocalServer : IAsyncDisposable
     /// <summary>For a start or a stop; generous, because a loaded machine is not a broken one.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-    private static readonly string SharedPassword = RandomNumberGenerator.GetHexString(24);
+
+    // Its length is no multiple of four, so it is never taken for the Base64 that dmctl encrypt prints.
+    private static readonly string SharedPassword = RandomNumberGenerator.GetHexString(25);
 
     private readonly ServerProgram _program;
     private readonly TimeProvider _time;

@@ -40,10 +40,10 @@ internal static class CounterJobs
 
     /// <summary>Every member puts all of them: the same value again changes nothing.</summary>
     public static Task PutAsync(IJobs<long> jobs, CancellationToken stop) => Task.WhenAll(Enumerable.Range(1, Count)
-        .Select(number => RepeatIfLostAsync(
+        .Select(number => RetryAsync(
             () => jobs.PutAsync(FormattableString.Invariant($"c{number:00}"), 1, stop))));
 
-    public static async Task RepeatIfLostAsync(Func<Task> put)
+    public static async Task RetryAsync(Func<Task> put)
     {
         for (int attempt = 1; ; attempt++)
         {
@@ -53,9 +53,10 @@ internal static class CounterJobs
                 return;
             }
             catch (JobException failed) when (attempt < Limits.CounterPuts
-                && failed.InnerException is EtcdException cause && cause.Is(EtcdErrorTexts.AnswerLost))
+                && failed.InnerException is EtcdException { Class: ErrorClass.Transient or ErrorClass.Ambiguous })
             {
-                // Members that start together can make a small machine miss the deadline, and a put is idempotent.
+                // These are among the first calls of a new process. On a busy machine, even its first connection can
+                // miss the deadline, and the member would exit. A put is idempotent.
             }
         }
     }

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.DataMigration;
 using Microsoft.AspNetCore.Builder;
@@ -19,8 +18,11 @@ internal sealed class DashboardServer : IAsyncDisposable
 
     private DashboardServer(WebApplication app, string address) => (_app, Address) = (app, address);
 
-    /// <summary>What people open.</summary>
+    /// <summary>Where it answers.</summary>
     public string Address { get; }
+
+    /// <summary>What people open.</summary>
+    public string SignInLink => WebHosts.SignInLink(Address, _app.Services.GetRequiredService<ClusterSecret>().Read());
 
     /// <summary>Starts it.</summary>
     /// <param name="setting">Where it listens, and what it shows.</param>
@@ -36,7 +38,7 @@ internal sealed class DashboardServer : IAsyncDisposable
         {
             (o.Root, o.MemberPath, o.ShowsTasksAndFeeds) =
                 (setting.Root.Text, setting.MemberPath, setting.ShowsTasksAndFeeds);
-            (o.SecretKey, o.Sinks) = (setting.SecretKey, CaptureRoot.Sinks);
+            o.Sinks = CaptureRoot.Sinks;
             o.References = setting.References.Protect(setting.Security.Tls?.KeyFile);
             (o.AllowCommands, o.AlwaysPoll) = (setting.AllowsCommands, setting.AlwaysPolls);
             setting.KeyPrefixes.ToList().ForEach(o.KeyPrefixes.Add);
@@ -44,7 +46,7 @@ internal sealed class DashboardServer : IAsyncDisposable
         WebApplication app = builder.Build();
         try
         {
-            NodeApi.Map(app);
+            app.MapActorOrchestratorDashboard("");
             await app.StartAsync(stop);
             return new DashboardServer(app, address + "/");
         }
@@ -68,7 +70,7 @@ internal sealed class DashboardServer : IAsyncDisposable
         {
             return WebHosts.Begin(
                 setting.Listen ?? new IPEndPoint(IPAddress.Loopback, Limits.DashboardPort), setting.Security,
-                setting.Root, setting.LogLevel, logsJson: false, time);
+                advertised: null, setting.LogLevel, logsJson: false, time);
         }
         catch (SocketException) when (setting.Listen is null)
         {
@@ -93,9 +95,6 @@ internal sealed record DashboardSetting(KeyPrefix Root)
     public bool AllowsCommands { get; init; }
 
     public WebSecurity Security { get; init; } = new();
-
-    /// <summary>For tasks that are checked or started through the API.</summary>
-    public SecretKey? SecretKey { get; init; }
 
     /// <inheritdoc cref="DashboardOptions.References"/>
     public ReferencePolicy References { get; init; } = ReferencePolicy.Unconfined;

@@ -33,7 +33,7 @@ internal sealed class DemoAccountActor : EntityActor<DemoBalance>
 
     /// <summary>Every member does this: another payment only replaces the reminder.</summary>
     public static Task StartPaymentsAsync(IEntities<DemoBalance> accounts, CancellationToken stop) => Task.WhenAll(
-        Enumerable.Range(0, Count).Select(number => CounterJobs.RepeatIfLostAsync(
+        Enumerable.Range(0, Count).Select(number => CounterJobs.RetryAsync(
             () => accounts.EnqueueAsync(IdOf(number), new DemoPay(number), cancel: stop))));
 
     private static string IdOf(long number) => FormattableString.Invariant($"a{number + 1:00}");

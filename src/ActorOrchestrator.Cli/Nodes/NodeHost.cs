@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Api;
@@ -64,13 +63,13 @@ internal sealed class NodeHost : IAsyncDisposable
     {
         string name = setting.Name is "" ? $"{Environment.MachineName}-{Environment.ProcessId}" : setting.Name;
         (WebApplicationBuilder builder, string bound) = WebHosts.Begin(
-            setting.Listen, setting.Security, RootOf(setting),
+            setting.Listen, setting.Security, setting.Advertise,
             setting.IsVerbose ? LogLevel.Debug : LogLevel.Information, setting.LogsJson, time);
         string address = setting.Advertise ?? bound;
         NodeTelemetry.Add(builder, name, setting.Telemetry);
         AddServices(builder.Services, setting with { Name = name }, address, connect);
         WebApplication app = builder.Build();
-        NodeApi.Map(app, setting.Feeds?.Root);
+        app.MapActorOrchestratorDashboard("");
         HealthRoutes.Map(app, HealthTable.Of);
         app.MapPrometheusScrapingEndpoint();
 
@@ -105,7 +104,7 @@ internal sealed class NodeHost : IAsyncDisposable
         {
             (o.Web.IsMemberOnly, o.Web.ObeysPrograms, o.Web.IsMissed) = (!setting.HasDashboard, true, setting.IsMissed);
             (o.ShowsTasksAndFeeds, o.AllowCommands) = (true, setting.AllowsCommands);
-            (o.SecretKey, o.Sinks, o.References) = (setting.Migration.SecretKey, CaptureRoot.Sinks, references);
+            (o.Sinks, o.References) = (CaptureRoot.Sinks, references);
             if (setting is { Work: NodeWork.Migration, Feeds: { } feeds })
             {
                 (o.Orchestrator, o.Web.Twin) = (migration, (feeds.Cluster, CapturePath));
@@ -148,18 +147,11 @@ internal sealed class NodeHost : IAsyncDisposable
         }
     }
 
-    private static KeyPrefix RootOf(NodeSetting setting) => setting switch
-    {
-        { Work: NodeWork.Capture, Feeds: { } feeds } => feeds.Root,
-        { Work: NodeWork.Migration } => DmKeys.Of(setting.Migration.Cluster).Root,
-        _ => CounterJobs.Root,
-    };
-
     private static OrchestratorOptions AddMigration(OrchestratorOptions o, NodeSetting setting, string address)
     {
         if (setting.HasCounters)
         {
-            CounterJobs.AddTo(o, RootOf(setting));
+            CounterJobs.AddTo(o, DmKeys.Of(setting.Migration.Cluster).Root);
             DemoAccountActor.AddTo(o);
         }
 

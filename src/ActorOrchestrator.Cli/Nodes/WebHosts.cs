@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.EtcdServer.Http;
 using Microsoft.AspNetCore.Builder;
@@ -24,15 +23,17 @@ internal static class WebHosts
     /// </summary>
     /// <param name="listen">Port 0 takes a free one.</param>
     /// <param name="security">Token and TLS.</param>
-    /// <param name="root">Below which the cluster keeps its token.</param>
+    /// <param name="advertised">The URL at which others reach it; null for the one that it listens on.</param>
     /// <param name="level">What is logged.</param>
     /// <param name="logsJson">Whether each event is a line of JSON.</param>
     /// <param name="time">The clock.</param>
     /// <returns>The host, and the address at which others reach it.</returns>
     /// <exception cref="SocketException">The port is taken.</exception>
     public static (WebApplicationBuilder Builder, string Address) Begin(
-        IPEndPoint listen, WebSecurity security, KeyPrefix root, LogLevel level, bool logsJson, TimeProvider time)
+        IPEndPoint listen, WebSecurity security, string? advertised, LogLevel level, bool logsJson, TimeProvider time)
     {
+        SecretCertificates? derived = security.DerivesCertificate(listen) ? Derive(listen, security, advertised) : null;
+
         // Others read the address in the member key, which is written before the server of the host is started. So the
         // port is taken here, and who calls too early waits instead of being refused.
         var socket = new Socket(listen.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -45,25 +46,23 @@ internal static class WebHosts
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(
             new WebApplicationOptions { EnvironmentName = Environments.Production });
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(bound, port =>
-            Secure(port, security.Tls, time)));
+            Secure(port, security.Tls, derived, time)));
         builder.Services.AddRoutingCore();
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => socket);
         AddLogging(builder.Logging, level, logsJson);
         builder.Services.AddSingleton(time).AddSingleton<IHostLifetime, NoLifetime>();
-        builder.Services.AddSingleton(provider => new ApiToken(provider.GetRequiredService<IEtcdClient>(), root));
-        builder.Services.AddSingleton(provider =>
-            new Callers(provider.GetRequiredService<ApiToken>(), listen.Address, time)
-            {
-                RequiresToken = security.RequiresToken,
-            });
-        builder.Services.AddHttpClient(DashboardOptions.HttpClientName)
-            .AddHttpMessageHandler(provider => new TokenHandler(provider.GetRequiredService<ApiToken>()));
-        builder.Services.PostConfigure<HttpClientFactoryOptions>(
-            DashboardOptions.HttpClientName, client => client.HttpMessageHandlerBuilderActions.Add(handlers =>
-                MemberTrust.AddTo((SocketsHttpHandler)handlers.PrimaryHandler, security.CaFile)));
-        string scheme = security.Tls is null ? "http" : "https";
+        builder.Services.AddSingleton(
+            provider => security.Secret.WithLog(provider.GetRequiredService<ILogger<ClusterSecret>>()));
+        builder.Services.Configure<DashboardOptions>(
+            options => (options.Web.CaFile, options.Web.Insecure) = (security.CaFile, security.Insecure));
+        string scheme = security.Tls is null && derived is null ? "http" : "https";
         return (builder, $"{scheme}://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}");
     }
+
+    /// <summary>The link that opens a dashboard with the token. Browsers do not send its fragment to any server.
+    /// </summary>
+    public static string SignInLink(string address, SecretRing secret) =>
+        $"{address.TrimEnd('/')}/#token={secret.Token}";
 
     /// <summary>Reads the value of <c>--listen</c>.</summary>
     /// <exception cref="FormatException">It is no address.</exception>
@@ -76,14 +75,32 @@ internal static class WebHosts
     public static string ParseAdvertise(string text) => Uri.TryCreate(text, UriKind.Absolute, out Uri? url)
         && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "", Host: not ("0.0.0.0" or "[::]") }
             ? url.AbsoluteUri.TrimEnd('/')
-            : throw new FormatException("--advertise needs a URL that others can reach, such as http://n1:7000.");
+            : throw new FormatException("--advertise needs a URL that others can reach, such as https://n1:7000.");
 
-    private static void Secure(ListenOptions port, ServerTlsFiles? files, TimeProvider time)
+    private static SecretCertificates Derive(IPEndPoint listen, WebSecurity security, string? advertised)
     {
-        if (files is not null)
+        Uri? url = advertised is null ? null : new Uri(advertised);
+        if (url is { Scheme: "http" })
         {
-            var certificates = new ServerCertificates(
-                files, time, port.ApplicationServices.GetRequiredService<ILogger<ServerCertificates>>());
+            throw CliException.Usage(
+                "AO-CLI-9003", $"--listen {listen} serves https, but --advertise is {advertised}.",
+                "Advertise an https URL, or add --insecure.");
+        }
+
+        // A browser and a script have no client certificate. They show the token.
+        return new SecretCertificates(security.Secret, ring => ring.Clients, [$"{listen.Address}", url?.IdnHost ?? ""])
+        {
+            RequiresClientCertificate = false,
+        };
+    }
+
+    private static void Secure(
+        ListenOptions port, ServerTlsFiles? files, IServerCertificates? derived, TimeProvider time)
+    {
+        IServerCertificates? certificates = files is null ? derived : new ServerCertificates(
+            files, time, port.ApplicationServices.GetRequiredService<ILogger<ServerCertificates>>());
+        if (certificates is not null)
+        {
             port.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => new(certificates.Current()) });
         }
     }

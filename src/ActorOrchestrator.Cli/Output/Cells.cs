@@ -8,13 +8,14 @@ internal static class Cells
     private const string More = "…";
 
     /// <summary>How wide it is.</summary>
-    public static int Width(string text) => new Segment(text).CellCount();
+    public static int Width(string text) =>
+        text.AsSpan().ContainsAnyExceptInRange(' ', '~') ? new Segment(text).CellCount() : text.Length;
 
     /// <summary>Fills it up with blanks; what is wider stays as it is.</summary>
     public static string Pad(string text, int width, bool isRight)
     {
-        string blanks = new(' ', Math.Max(0, width - Width(text)));
-        return isRight ? blanks + text : text + blanks;
+        int length = text.Length + Math.Max(0, width - Width(text));
+        return isRight ? text.PadLeft(length) : text.PadRight(length);
     }
 
     /// <summary>Cuts what is wider, and shows that.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
@@ -10,18 +11,22 @@ namespace ActorOrchestrator.Cli.Output;
 internal static class EtcdJson
 {
     /// <summary>Writes a message.</summary>
-    public static JsonObject Of(IMessage message)
+    public static JsonObject Of(IMessage message) => JsonSerializer.SerializeToNode(Fields(message))!.AsObject();
+
+    /// <summary>The same for a serializer. The items of a list are converted one by one, when they are written.
+    /// </summary>
+    public static Dictionary<string, object> Fields(IMessage message)
     {
-        var json = new JsonObject();
-        foreach (FieldDescriptor field in message.Descriptor.Fields.InFieldNumberOrder())
+        IList<FieldDescriptor> fields = message.Descriptor.Fields.InFieldNumberOrder();
+        var json = new Dictionary<string, object>(fields.Count, StringComparer.Ordinal);
+        foreach (FieldDescriptor field in fields)
         {
             object value = field.Accessor.GetValue(message);
             if (field.IsRepeated)
             {
-                JsonNode?[] items = [.. ((System.Collections.IEnumerable)value).Cast<object>().Select(Value)];
-                if (items is not [])
+                if (value is System.Collections.IList { Count: > 0 } items)
                 {
-                    json[field.Name] = new JsonArray(items);
+                    json[field.Name] = items.Cast<object>().Select(Value);
                 }
             }
             else if (field.RealContainingOneof is { } choice)
@@ -30,7 +35,7 @@ internal static class EtcdJson
                 {
                     // Go writes the choice as an object of its own.
                     string name = char.ToUpperInvariant(choice.Name[0]) + choice.Name[1..];
-                    json[name] = new JsonObject { [field.Name] = Value(value) };
+                    json[name] = new Dictionary<string, object>(StringComparer.Ordinal) { [field.Name] = Value(value) };
                 }
             }
             else if (!IsDefault(value))
@@ -62,12 +67,11 @@ internal static class EtcdJson
         _ => false,
     };
 
-    private static JsonNode? Value(object value) => value switch
+    private static object Value(object value) => value switch
     {
-        IMessage message => Of(message),
+        IMessage message => Fields(message),
         ByteString bytes => bytes.ToBase64(),
         Enum member => Convert.ToInt32(member, System.Globalization.CultureInfo.InvariantCulture),
-        uint number => number,
-        _ => Values.Json(value),
+        _ => value,
     };
 }

@@ -31,12 +31,34 @@ internal static class JsonText
     public static string Json(JsonNode document) => document.ToJsonString(Readable) + "\n";
 
     /// <summary>The same as YAML.</summary>
-    public static string Yaml(JsonNode document) => new SerializerBuilder()
+    public static string Yaml(JsonNode document) => YamlSerializer().Serialize(Tree(document) ?? "");
+
+    public static void WriteJson(Report report, TextWriter output)
+    {
+        if (report.Message is null)
+        {
+            output.Write(Json(Document(report)));
+            return;
+        }
+
+        using (var json = new Utf8JsonWriter(new JsonSink(output), new() { Encoder = Readable.Encoder }))
+        {
+            JsonSerializer.Serialize(json, EtcdJson.Fields(report.Message), Readable);
+        }
+
+        output.Write('\n');
+    }
+
+    public static void WriteYaml(Report report, TextWriter output) => YamlSerializer().Serialize(
+        output, report.Message is null ? Tree(Document(report)) ?? "" : EtcdJson.Fields(report.Message));
+
+    // Looking for aliases would keep the whole document in memory.
+    private static ISerializer YamlSerializer() => new SerializerBuilder()
+        .DisableAliases()
         .WithQuotingNecessaryStrings()
         .WithIndentedSequences()
         .WithNewLine("\n")
-        .Build()
-        .Serialize(Tree(document) ?? "");
+        .Build();
 
     private static object? Tree(JsonNode? node) => node switch
     {

@@ -8,13 +8,19 @@ internal static class PlainTable
     // One value of a megabyte must not make every other row as long.
     private const int PaddedMost = 256;
 
-    /// <summary>How far a column is filled up with blanks.</summary>
+    /// <summary>Makes the columns wide enough for another row.</summary>
     /// <param name="screen">On a terminal no column takes more than half of it.</param>
-    /// <param name="cells">Of the column.</param>
-    public static int Width(Screen screen, IEnumerable<string> cells)
+    public static void Widen(int[] widths, string[] row, Screen screen)
     {
-        int most = screen.Width is { } width ? Math.Max(1, width / 2) : PaddedMost;
-        return cells.Select(Cells.Width).Where(cell => cell <= most).DefaultIfEmpty(0).Max();
+        int most = screen.Width is { } terminal ? Math.Max(1, terminal / 2) : PaddedMost;
+        for (int column = 0; column < widths.Length; column++)
+        {
+            int width = Cells.Width(row[column]);
+            if (width > widths[column] && width <= most)
+            {
+                widths[column] = width;
+            }
+        }
     }
 
     /// <summary>A line of a table.</summary>

@@ -17,14 +17,23 @@ internal sealed class Printer(
     /// <summary>Writes a whole result.</summary>
     public void Print(Report report)
     {
-        output.Write(format switch
+        switch (format)
         {
-            OutputFormat.Table => Table(report),
-            OutputFormat.Json => JsonText.Json(JsonText.Document(report)),
-            OutputFormat.Yaml => JsonText.Yaml(JsonText.Document(report)),
-            OutputFormat.Plain => string.Concat(report.Rows.Select(Plain)),
-            _ => throw new InvalidOperationException($"Unknown format {format}."),
-        });
+            case OutputFormat.Json:
+                JsonText.WriteJson(report, output);
+                break;
+            case OutputFormat.Yaml:
+                JsonText.WriteYaml(report, output);
+                break;
+            default:
+                foreach (string part in format is OutputFormat.Plain ? report.Rows.Select(Plain) : Table(report))
+                {
+                    output.Write(part);
+                }
+
+                break;
+        }
+
         output.Flush();
         if (format is OutputFormat.Table && report.Note is { } note)
         {
@@ -44,7 +53,7 @@ internal sealed class Printer(
 
     private static string Plain(Row row) => string.Join('\t', row.Values.Select(Values.Plain)) + "\n";
 
-    private string Table(Report report)
+    private IEnumerable<string> Table(Report report)
     {
         var table = TableText.Of(report, screen, time.GetUtcNow());
         if (!table.LeftOut.IsEmpty)
@@ -58,7 +67,7 @@ internal sealed class Printer(
             notes.WriteLine("Long values are truncated. -o plain shows them in full.");
         }
 
-        return table.Text + string.Concat(report.Lines.Select(line => UserText.Escape(line) + "\n"));
+        return table.Parts.Concat(report.Lines.Select(line => UserText.Escape(line) + "\n"));
     }
 
     /// <summary>A result that comes row by row: what was written is not touched again.</summary>
@@ -93,12 +102,8 @@ internal sealed class Printer(
                     TableText.CellsOf(row, printer.Now).Select(cell => Cells.Cut(cell, most)).ToArray()),
             ];
             bool isFirst = _widths is null;
-            int[] before = _widths ?? [.. titles.Select(title => title.Length)];
-            _widths =
-            [
-                .. before.Select((width, i) =>
-                    Math.Max(width, PlainTable.Width(printer.Screen, cells.Select(row => row[i])))),
-            ];
+            _widths ??= [.. titles.Select(title => title.Length)];
+            Array.ForEach(cells, row => PlainTable.Widen(_widths, row, printer.Screen));
             if (isFirst)
             {
                 yield return TableText.Head(PlainTable.Line(titles, _widths, IsRight(rows[0])), printer.Screen) + "\n";

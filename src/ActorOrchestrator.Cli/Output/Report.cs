@@ -1,15 +1,19 @@
 using System.Text.Json.Nodes;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Cli.Output;
 
 /// <summary>What a verb answers, before it is known how it is written.</summary>
 /// <param name="Columns">The most important ones first: a narrow screen drops the last ones.</param>
 /// <param name="Rows">A value for each column.</param>
-internal sealed record Report(ImmutableArray<Column> Columns, ImmutableArray<Row> Rows)
+internal sealed record Report(ImmutableArray<Column> Columns, IReadOnlyList<Row> Rows)
 {
     /// <summary>What JSON and YAML show, where etcdctl has a form for it; else they show the rows by the columns'
     /// names.</summary>
     public JsonNode? Document { get; init; }
+
+    /// <summary>Instead of <see cref="Document"/>: an answer of etcd that may be long.</summary>
+    public IMessage? Message { get; init; }
 
     /// <summary>Whether it tells of one thing: people see a line for each value, JSON is an object.</summary>
     public bool IsOne { get; init; }

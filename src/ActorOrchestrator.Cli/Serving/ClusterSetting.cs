@@ -121,7 +121,7 @@ internal sealed class ClusterSetting
 
             if (!url.Contains("://", StringComparison.Ordinal))
             {
-                yield return $"--initial-cluster has {url} without a scheme. Use http://{url}.";
+                yield return $"--initial-cluster has {url} without a scheme. Use https://{url}.";
             }
         }
     }
@@ -146,7 +146,10 @@ internal sealed class ClusterSetting
         {
             bool hasHttps = listens.Concat(AdvertisedUrls.Concat(Members.Select(Url)).Select(EtcdEndpoint.Parse))
                 .Any(url => url.Tls);
-            if (hasHttps || checksCallers || (CertFile ?? KeyFile ?? TrustedCaFile) is not null)
+
+            // Without any of these files, the cluster secret protects https URLs. etcd has no such secret.
+            if ((hasHttps && setting.Options.ActsAsEtcd) || checksCallers
+                || (CertFile ?? KeyFile ?? TrustedCaFile) is not null)
             {
                 Obstacles.Add("TLS between members needs --peer-cert-file and --peer-key-file.");
             }

@@ -24,7 +24,7 @@ internal static class EtcdFlags
             "The member's human-readable name; 'default' if omitted.", (s, v) => s.Options.Name = Text(v)),
         new("data-dir", "DIR", "The data folder; NAME.etcd by default.", (s, v) => s.Options.DataDir = Text(v)),
         new(
-            "listen-client-urls", "URL,…", "The URLs to listen on for clients; http://localhost:2379 by default.",
+            "listen-client-urls", "URL,…", "The URLs to listen on for clients; https://localhost:2379 by default.",
             (s, v) => s.ClientUrls = Endpoints(v)),
         new(
             "listen-client-http-urls", "URL,…", "Further URLs for clients; they serve gRPC too.",
@@ -50,6 +50,12 @@ internal static class EtcdFlags
         new(
             "initial-cluster-state", "STATE", "new creates a cluster; existing joins one after member add.",
             (s, v) => s.Cluster.IsExisting = OneOf(v, "new", "existing") == 1),
+        new(
+            "secret-key-file", "FILE", "The cluster secret, for https URLs without certificate files.",
+            (s, v) => s.SecretFile = Text(v)),
+        new(
+            "insecure", null, "Lets a member with https URLs call those that still use http.",
+            (s, v) => s.Options.Insecure = Switch(v)),
         new(
             "heartbeat-interval", "MS", "The interval between the leader's heartbeats; 100 by default.",
             (s, v) => s.Options.HeartbeatInterval = TimeSpan.FromMilliseconds(Number(v, 10, 10_000))),

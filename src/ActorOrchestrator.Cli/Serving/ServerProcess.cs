@@ -1,5 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using ActorOrchestrator.Cli.Commands;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.EtcdServer.Hosting;
@@ -113,17 +115,20 @@ internal static class ServerProcess
         CheckPeerCertificate(setting, shell.Time);
         setting.Warnings.ForEach(warning => log.Write(LogLevel.Warning, warning));
         EtcdServerOptions options = setting.Options;
+        options.Secret = ClusterSecret.Find(SecretFileOf(setting, shell), log);
         if (setting.IsDryRun)
         {
+            new AccessRules(options).ThrowIfUnprotected();
             log.Write(LogLevel.Information, $"{options.Name} would start on {options.DataDir}.");
             return;
         }
 
         options.Log = log;
         options.Time = shell.Time;
-        options.ActsAsEtcd = IsNameOfProcess();
         log.Write(LogLevel.Information, $"{options.Name} is starting on {options.DataDir}.");
         var systemd = new SystemdNotifier();
+        using IDisposable? announcement =
+            DefaultStore.TryAnnounce(GlobalOptions.ProfilePath(shell), options.ListenClientUrls);
         await using EmbeddedEtcd etcd = await StartAsync(options, setting.MustExist, stop);
         try
         {
@@ -145,6 +150,11 @@ internal static class ServerProcess
             Notify(systemd, ServiceState.Stopping, log);
         }
     }
+
+    private static string? SecretFileOf(ServerSetting setting, Shell shell) =>
+        (setting.SecretFile ?? shell.Variable(ClusterSecret.Setting)) is { Length: > 0 } file
+            ? Path.Combine(shell.Folder, file)
+            : null;
 
     private static void Notify(SystemdNotifier systemd, ServiceState state, LineLog log)
     {

@@ -12,10 +12,14 @@ internal sealed class ServerSetting
     private const int HourSeconds = 3_600;
 
     /// <summary>What the server is started with.</summary>
-    public EtcdServerOptions Options { get; } = new();
+    public EtcdServerOptions Options { get; } =
+        new() { HasEtcdFlags = true, ActsAsEtcd = ServerProcess.IsNameOfProcess() };
 
-    /// <summary>Where clients are served.</summary>
-    public ImmutableArray<EtcdEndpoint> ClientUrls { get; set; } = [EtcdEndpoint.Parse("http://localhost:2379")];
+    /// <summary>The cluster secret; null if no flag names it.</summary>
+    public string? SecretFile { get; set; }
+
+    /// <summary>Where clients are served; none if it was not said.</summary>
+    public ImmutableArray<EtcdEndpoint> ClientUrls { get; set; } = [];
 
     /// <summary>Where they are served too: etcd speaks only HTTP there.</summary>
     public ImmutableArray<EtcdEndpoint> HttpUrls { get; set; } = [];
@@ -92,7 +96,7 @@ internal sealed class ServerSetting
 
         Cluster.Complete(this);
         bool hasHttps = Options.ListenClientUrls.Concat(Options.ListenMetricsUrls).Any(url => url.Tls);
-        if (!hasHttps && Tls.ClientCertAuth && !ServerProcess.IsNameOfProcess())
+        if (!hasHttps && Tls.ClientCertAuth && !Options.ActsAsEtcd)
         {
             // etcd only warns, and then serves everyone whom its operator meant to keep out.
             Errors.Add("--client-cert-auth needs an https address, but --listen-client-urls has none.");
@@ -103,7 +107,8 @@ internal sealed class ServerSetting
             Warnings.Add($"{given} need an https address, but --listen-client-urls has none.");
         }
 
-        Options.Tls = hasHttps ? Tls.Complete(Errors) : null;
+        bool usesSecret = !Options.ActsAsEtcd && !Tls.HasFiles && !Tls.IsRestricted;
+        Options.Tls = hasHttps && !usesSecret ? Tls.Complete(Errors) : null;
         CompleteCompaction();
     }
 
@@ -121,9 +126,20 @@ internal sealed class ServerSetting
     private static ImmutableArray<EtcdEndpoint> Unique(ImmutableArray<EtcdEndpoint> urls) =>
         [.. urls.Where((url, at) => url.Port == 0 || urls.IndexOf(url) == at)];
 
+    // A command line that was written for etcd gets etcd's default: one with an http URL, for example.
+    private EtcdEndpoint DefaultClientUrl()
+    {
+        IEnumerable<EtcdEndpoint> given = AdvertisedUrls.Concat(Cluster.AdvertisedUrls)
+            .Concat(Cluster.Members.Select(member => member.Url)).Select(EtcdEndpoint.Parse)
+            .Concat(Cluster.ListenUrls).Concat(HttpUrls);
+        bool isForEtcd = Options.ActsAsEtcd || given.Any(url => !url.Tls);
+        return new EtcdEndpoint("localhost", EtcdEndpoint.DefaultPort, Tls: !isForEtcd);
+    }
+
     private void CompleteAddresses()
     {
-        ImmutableArray<EtcdEndpoint> clients = Unique([.. ClientUrls, .. HttpUrls]);
+        ImmutableArray<EtcdEndpoint> clients =
+            Unique([.. ClientUrls.IsEmpty ? [DefaultClientUrl()] : ClientUrls, .. HttpUrls]);
         ImmutableArray<EtcdEndpoint> shared = [.. MetricsUrls.Where(url => url.Port != 0).Intersect(clients)];
         Fill(Options.ListenClientUrls, clients);
         Fill(Options.ListenMetricsUrls, Unique(MetricsUrls).RemoveRange(shared));

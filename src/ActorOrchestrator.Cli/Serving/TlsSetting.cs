@@ -53,7 +53,9 @@ internal sealed class TlsSetting
             Restrict(new(CertFile ?? "", KeyFile ?? "", TrustedCaFile, ClientCertAuth), errors);
         if (CertFile is null || KeyFile is null)
         {
-            errors.Add("An https address for clients or metrics needs --cert-file and --key-file.");
+            errors.Add(IsRestricted && !HasFiles
+                ? "Versions and ciphers of TLS apply to certificates of your own. Add --cert-file and --key-file."
+                : "An https address for clients or metrics needs --cert-file and --key-file.");
             return null;
         }
 

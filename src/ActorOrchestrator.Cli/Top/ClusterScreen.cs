@@ -147,7 +147,7 @@ internal static class ClusterScreen
     /// <summary>Where the web page is; nothing if it is turned off.</summary>
     public static IRenderable[] Page(string? address, bool hasPage) => address is null ? []
         : hasPage ? [new Paragraph().Append("In your browser:  ").Append(address, Drawing.Title)]
-        : [new Text("This build has no web page: install Node.js 20.19 or later, then build again.")];
+        : [new Text("This build has no web page: install Node.js 26 or later, then build again.")];
 
     private static string Event(NodeEvent told)
     {

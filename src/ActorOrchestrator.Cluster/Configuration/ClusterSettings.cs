@@ -18,6 +18,8 @@ internal sealed class ClientSettings
 
     public required string? Password { get; init; }
 
+    public required bool Insecure { get; init; }
+
     public required EtcdTlsOptions Tls { get; init; }
 }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using ActorOrchestrator.Cluster.Configuration;
 using ActorOrchestrator.Cluster.Diagnostics;
 using ActorOrchestrator.Cluster.Hosting;
+using ActorOrchestrator.Hosting;
 using Akka;
 using Akka.Actor;
 using Akka.Actor.Setup;
@@ -73,7 +74,9 @@ public sealed class EtcdExtension : IExtension
         {
             User = client.User,
             Password = client.Password,
+            Insecure = client.Insecure,
             Tls = client.Tls,
+            Secret = HostSecrets.ClusterSecretOf(services),
             Time = time,
             Log = log,
         };

@@ -77,6 +77,7 @@ internal static class SettingsReader
             Address = address,
             User = section.TextOrNull("user"),
             Password = section.TextOrNull("password"),
+            Insecure = section.Flag("insecure"),
             Tls = new EtcdTlsOptions
             {
                 CaFile = section.TextOrNull("ca-file"),

@@ -73,7 +73,7 @@ internal static class FeedFileRoutes
         ReferencePolicy? confined =
             services.GetServices<ReferencePolicy>().Prepend(options.References).FirstOrDefault(one => one.IsConfined);
         return (confined ?? options.References).ProtectHost(etcd, services)
-            .ProtectValue(options.SecretKey?.Digits).ProtectValue(options.Migration?.SecretKey?.Digits);
+            .ProtectValues(options.Migration?.SecretKey?.Disclosures ?? []);
     }
 
     /// <returns>What will move, and the warnings.</returns>

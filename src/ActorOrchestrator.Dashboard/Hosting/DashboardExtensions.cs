@@ -29,7 +29,7 @@ public static class DashboardExtensions
     /// <param name="endpoints">The application, or a group of it.</param>
     /// <param name="path">Where the page is, such as <c>/ao</c>.</param>
     /// <returns>All its routes. Call <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on it; until then, and unless
-    /// the host has a fallback policy, it serves its own machine only and refuses others with AO-API-9502.</returns>
+    /// the host has a fallback policy, callers need the cluster's token, except local ones in Development.</returns>
     /// <exception cref="InvalidOperationException"><see cref="AddActorOrchestratorDashboard"/> was not called.
     /// </exception>
     /// <exception cref="OptionsValidationException">AO-API-9500: options are invalid; it lists all of them.</exception>

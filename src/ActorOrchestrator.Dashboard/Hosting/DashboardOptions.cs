@@ -76,9 +76,6 @@ public sealed class DashboardOptions
     /// application may have no right to read beside its root.</summary>
     internal bool ShowsTasksAndFeeds { get => Web.HasCompanion; set => Web.HasCompanion = value; }
 
-    /// <summary>For the passwords of a migration cluster that <see cref="Migration"/> does not name.</summary>
-    internal SecretKey? SecretKey { get; set; }
-
     /// <summary>The sinks that a check of a feed can try.</summary>
     internal ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; set; } = CaptureScope.BuiltIn;
 

@@ -43,8 +43,7 @@ internal sealed class TasksModule(DashboardOptions options) : IWebModule
     public MigrationOptions? OptionsOf(KeyPrefix clusterRoot)
     {
         string? name = ModuleSubjects.TaskClusterOf(clusterRoot, options.ShowsTasksAndFeeds);
-        return options.Migration
-            ?? (name is null ? null : new MigrationOptions { Cluster = name, SecretKey = options.SecretKey });
+        return options.Migration ?? (name is null ? null : new MigrationOptions { Cluster = name });
     }
 
     public KeyPrefix? RootOf(KeyPrefix clusterRoot) =>

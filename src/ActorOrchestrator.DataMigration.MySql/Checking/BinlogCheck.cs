@@ -62,7 +62,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
             {
                 // What is wrong with a table itself has been told with its definition.
                 var names = tables.ToImmutableDictionary(table => (QualifiedName)table.Name, _ => default(SourceTable));
-                return SourceCheck.Of(source.State with { Tables = names, IsPlainText = false }, needs);
+                return SourceCheck.Of(source.State with { Tables = names }, needs);
             }
         }
         catch (BinlogException failure)

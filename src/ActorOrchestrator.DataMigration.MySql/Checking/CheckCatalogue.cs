@@ -115,11 +115,6 @@ internal static class CheckCatalogue
             "Correct target-database, routes or block-allow-list. If the target only shares its server_id with a "
             + "primary of the source, give it another one."),
         new(
-            "AO-CHK-4821",
-            "A server is reached over the network without TLS.",
-            "Its file has no security, so rows travel in plaintext, and the server's identity is not verified.",
-            "Set security: { ssl-ca: ca.pem } beside host."),
-        new(
             "AO-CHK-4822",
             "The target lacks a feature that the task needs.",
             "It mishandles named locks, cascades, CHECK constraints, latin1, JSON or tables without a primary key.",

@@ -151,13 +151,6 @@ internal sealed class CheckedServer
                 + "it, or try the task on a copy first.");
         }
 
-        if (SourceCheck.IsPlainText(login.Host, login.Security is not null))
-        {
-            report.Warn(
-                "AO-CHK-4821", "",
-                $"{Name}: {SourceCheck.PlainText} Set security: {{ ssl-ca: ca.pem }} beside host.");
-        }
-
         string connected = await StatusAsync("Threads_connected", stop).ConfigureAwait(false);
         if (int.TryParse(connected, CultureInfo.InvariantCulture, out int used)
             && int.TryParse(this["max_connections"], CultureInfo.InvariantCulture, out int most)

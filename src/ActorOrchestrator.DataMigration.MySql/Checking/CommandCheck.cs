@@ -1,12 +1,18 @@
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
 /// <summary>Checks the database servers that a command is about, from where <c>ao</c> or the dashboard runs.</summary>
 internal static class CommandCheck
 {
+    private static readonly TimeSpan TlsTimeout = TimeSpan.FromSeconds(5);
+
     /// <summary>Checks a task. Only one that really starts gets <see cref="MySqlCheck.CreatesProbeTable"/>.</summary>
     public static async Task<CheckVerdict> RunAsync(
         MigrationPicture picture, MigrationCommand.StartTask start, CancellationToken stop, bool isStarting = false) =>
@@ -31,7 +37,7 @@ internal static class CommandCheck
         CheckReport report = connects
             ? await ReportAsync(picture, new(update.Config) { Sources = update.Sources }, replaced, stop)
                 .ConfigureAwait(false)
-            : new CheckReport([]);
+            : new CheckReport([with(StringComparer.Ordinal)]);
         foreach (SubtaskConfig next in TaskSplitter.Split(update.Config, id => picture.View.Source(id)?.Config))
         {
             if (!report.Sources.ContainsKey(next.Source)
@@ -50,7 +56,7 @@ internal static class CommandCheck
     /// <summary>Logs in to a source. What its log and its account must have depends on each task.</summary>
     public static async Task<CheckVerdict> RunAsync(SourceConfig source, CancellationToken stop)
     {
-        var report = new CheckReport([]);
+        var report = new CheckReport([with(StringComparer.Ordinal)]);
         if (source.From.Server is { } login)
         {
             await CheckedServer.VisitAsync($"Source {source.SourceId}", login, report, _ => Task.CompletedTask, stop)
@@ -58,6 +64,29 @@ internal static class CommandCheck
         }
 
         return new CheckVerdict(!report.Findings.Any(one => one.IsError), [.. report.Findings.Select(one => $"{one}")]);
+    }
+
+    /// <summary>Fails only if a source answers and cannot be verified. Any other failure is a warning.</summary>
+    public static async Task<CheckVerdict> TlsAsync(SourceConfig source, CancellationToken stop)
+    {
+        if (source.From.Server is not { } login || TlsPolicy.For(login.Host, login.ReadTls()) is null)
+        {
+            return new CheckVerdict(HasPassed: true, []);
+        }
+
+        try
+        {
+            BinlogOptions options = ReplicationOptions.Of(login, serverId: 1) with { ConnectTimeout = TlsTimeout };
+            (await SqlSession.OpenAsync(options, stop).ConfigureAwait(false)).Dispose();
+            return new CheckVerdict(HasPassed: true, []);
+        }
+        catch (BinlogException failure)
+        {
+            string subject = failure.IsTlsRefusal
+                ? $"Source {source.SourceId} ({login.Address}) is refused."
+                : $"Source {source.SourceId} could not be checked from here.";
+            return new CheckVerdict(!failure.IsTlsRefusal, [$"{failure.Code}  {subject} {failure.Detail}"]);
+        }
     }
 
     /// <summary>The tables that the sources of a running task have now, and where they go.</summary>

@@ -15,7 +15,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Checking;
 public sealed class MySqlCheck
 {
     /// <summary>Decrypts the passwords of sources that were read from the store.</summary>
-    /// <value>The default is null.</value>
+    /// <value>The default is null: the secret that <c>AO_SECRET_KEY_FILE</c> names, or else the user's own.</value>
     public SecretKey? SecretKey { get; init; }
 
     /// <summary>
@@ -78,7 +78,7 @@ public sealed class MySqlCheck
                 SubtaskConfig[] subtasks =
                 [
                     .. TaskSplitter.Split(task, id => known[id].First())
-                        .Select(subtask => StoredSecrets.Decrypted(subtask, SecretKey)),
+                        .Select(subtask => StoredSecrets.Decrypted(subtask, KeyFor(subtask))),
                 ];
                 await CheckAsync(task, subtasks, report, cancellationToken).ConfigureAwait(false);
                 new RuleCheck(task, report.Sources, report).Run();
@@ -124,6 +124,14 @@ public sealed class MySqlCheck
         }
     }
 
+    // A file's own passwords need no key, so its check must not depend on one.
+    private SecretKey? KeyFor(SubtaskConfig subtask)
+    {
+        bool isEncrypted = StoredSecrets.SecretsOf(subtask.From.Server)
+            .Concat(StoredSecrets.SecretsOf(subtask.To.Server)).Any(secret => secret.KeyId is not null);
+        return SecretKey ?? (isEncrypted ? SecretKey.OfCluster(() => null) : null);
+    }
+
     private void CheckAdded(CheckReport report)
     {
         foreach (SubtaskConfig earlier in Replaced)
@@ -150,13 +158,16 @@ public sealed class MySqlCheck
 
         if (tables is null)
         {
-            await SourcesAsync(RemoveMeta ? [] : [.. Running], target: null).ConfigureAwait(false);
+            await SourcesAsync([with(StringComparer.Ordinal), .. Running.Where(_ => !RemoveMeta)], target: null)
+                .ConfigureAwait(false);
         }
 
         async Task WithTargetAsync(CheckedServer server)
         {
             var target = new TargetCheck(server, task, report);
-            HashSet<string> started = RemoveMeta ? [] : [.. await target.StartedAsync(stop).ConfigureAwait(false)];
+            HashSet<string> started = RemoveMeta
+                ? [with(StringComparer.Ordinal)]
+                : [with(StringComparer.Ordinal), .. await target.StartedAsync(stop).ConfigureAwait(false)];
             foreach (string source in Running.Where(source => !RemoveMeta && !started.Contains(source)))
             {
                 report.Warn(

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Text;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
@@ -24,8 +23,8 @@ internal static class Connections
     private const MySqlErrorCode AccessDeniedWithoutPassword = (MySqlErrorCode)1698;
 
     /// <exception cref="MySqlException">See <see cref="Explain(DatabaseServer, MySqlException)"/>.</exception>
-    /// <exception cref="BinlogException">The login method or a certificate cannot be used; time does not heal that.
-    /// </exception>
+    /// <exception cref="BinlogException">The server cannot be verified, or the login method or a certificate cannot be
+    /// used; time does not heal that.</exception>
     public static Task<MySqlConnection> OpenAsync(DatabaseServer server, CancellationToken stop) =>
         OpenAsync(server, null, stop);
 
@@ -33,13 +32,15 @@ internal static class Connections
     /// <param name="adjust">Changes options of the driver.</param>
     /// <param name="stop">Gives up.</param>
     /// <exception cref="MySqlException">See <see cref="Explain(DatabaseServer, MySqlException)"/>.</exception>
-    /// <exception cref="BinlogException">The login method or a certificate cannot be used; time does not heal that.
-    /// </exception>
+    /// <exception cref="BinlogException">The server cannot be verified, or the login method or a certificate cannot be
+    /// used; time does not heal that.</exception>
     public static async Task<MySqlConnection> OpenAsync(
         DatabaseServer server, Action<MySqlConnectionStringBuilder>? adjust, CancellationToken stop)
     {
         Ed25519Plugin.Register();
-        MySqlConnectionStringBuilder options = OptionsOf(server);
+        BinlogTlsOptions? tls = TlsPolicy.For(server.Host, ReplicationOptions.TlsOf(server));
+        TlsCertificates? certificates = tls is null ? null : TlsCertificates.Load(tls);
+        MySqlConnectionStringBuilder options = OptionsOf(server, hasTls: tls is not null);
         adjust?.Invoke(options);
         var connection = new MySqlConnection(options.ConnectionString)
         {
@@ -48,9 +49,9 @@ internal static class Connections
         };
         try
         {
-            if (server.Security is { } tls)
+            if (certificates is not null)
             {
-                UseTls(connection, TlsCertificates.Load(ReplicationOptions.TlsOf(tls)));
+                UseTls(connection, certificates);
             }
 
             await connection.OpenAsync(stop).ConfigureAwait(false);
@@ -62,6 +63,16 @@ internal static class Connections
         catch (Exception failure)
         {
             await connection.DisposeAsync().ConfigureAwait(false);
+            if (certificates?.RefusalOf(server.Host, TlsAdvice.ServerFile, failure) is { } refusal)
+            {
+                throw refusal;
+            }
+
+            if (LacksTls(failure))
+            {
+                throw TlsAdvice.ServerFile.NotOffered(failure);
+            }
+
             if (LacksLoginMethod(failure))
             {
                 throw new BinlogException(
@@ -95,12 +106,12 @@ internal static class Connections
 
     /// <summary>Why a connection could not be opened, and what to do.</summary>
     public static string Explain(DatabaseServer server, MySqlException failure) =>
-        Explain(server, failure.ErrorCode, failure.Message, failure);
+        Explain(server, failure.ErrorCode, failure.Message);
 
     /// <inheritdoc cref="Explain(DatabaseServer, MySqlException)"/>
     public static string Explain(DatabaseServer server, BinlogException failure)
     {
-        if (failure.Kind is BinlogErrorKind.LoginUnsupported)
+        if (failure.Kind is BinlogErrorKind.LoginUnsupported || failure.IsTlsRefusal)
         {
             return $"Cannot connect to {server.Address} as '{server.User}'. {failure.Detail}";
         }
@@ -111,10 +122,10 @@ internal static class Connections
             OperationCanceledException => $"no answer in {ConnectSeconds} seconds",
             _ => failure.ServerText ?? failure.Detail,
         };
-        return Explain(server, (MySqlErrorCode)failure.ServerError, said, failure);
+        return Explain(server, (MySqlErrorCode)failure.ServerError, said);
     }
 
-    private static string Explain(DatabaseServer server, MySqlErrorCode number, string said, Exception failure)
+    private static string Explain(DatabaseServer server, MySqlErrorCode number, string said)
     {
         string advice = number switch
         {
@@ -122,19 +133,20 @@ internal static class Connections
                 ? $"The password {DmctlPassword.Advice}"
                 : "Check user and password in the file, and whether the account requires TLS.",
             MySqlErrorCode.HostNotPrivileged => "Create the account for this client's address.",
-            SecureTransportRequired => "Add security: { ssl-ca: ca.pem } next to host.",
+            SecureTransportRequired => "Write `tls: verify` beside host.",
             MySqlErrorCode.UnknownSystemVariable or MySqlErrorCode.WrongValueForVariable
                 or MySqlErrorCode.WrongTypeForVariable =>
                 "Correct the variables under session: in the file.",
-            _ when failure.InnerException is AuthenticationException && server.Security is { Ca: "" } =>
-                "Set ssl-ca. Without it, the server's certificate must be signed by one of the system's CAs.",
-            _ when failure.InnerException is AuthenticationException =>
-                "Check that ssl-ca has signed the server's certificate and, with verify-host, that it names the host.",
-            _ => $"Check host{(server.Security is null ? " and port" : ", port and security")} in the file, and that "
-                + "the server is running.",
+            _ => $"Check host{(server.TlsMode is "" ? " and port" : ", port and the TLS settings")} in the file, and "
+                + "that the server is running.",
         };
         return $"Cannot connect to {server.Address} as '{server.User}': {said.TrimEnd('.')}. {advice}";
     }
+
+    // The driver has no number for a server that does not offer TLS.
+    private static bool LacksTls(Exception failure) =>
+        failure is MySqlException { ErrorCode: MySqlErrorCode.UnableToConnectToHost }
+        && failure.Message.Contains("does not support SSL", StringComparison.Ordinal);
 
     private static bool LacksLoginMethod(Exception failure) => failure switch
     {
@@ -161,13 +173,13 @@ internal static class Connections
         }
     }
 
-    private static MySqlConnectionStringBuilder OptionsOf(DatabaseServer server) => new()
+    private static MySqlConnectionStringBuilder OptionsOf(DatabaseServer server, bool hasTls) => new()
     {
         Server = server.Host,
         Port = (uint)server.Port,
         UserID = server.User,
-        SslMode = server.Security is null ? MySqlSslMode.None : MySqlSslMode.Required,
-        AllowPublicKeyRetrieval = server.Security is null,
+        SslMode = hasTls ? MySqlSslMode.Required : MySqlSslMode.None,
+        AllowPublicKeyRetrieval = !hasTls,
         Pooling = false,
         AutoEnlist = false,
         AllowUserVariables = true,

@@ -92,7 +92,7 @@ internal static class OwnWrites
             }
         }
         catch (Exception failure) when (failure is MySqlException
-            or BinlogException { Kind: BinlogErrorKind.LoginUnsupported })
+            or BinlogException { Kind: BinlogErrorKind.LoginUnsupported } or BinlogException { IsTlsRefusal: true })
         {
             // What was read is still written while the source is down. Its reader reports the failure, and asks
             // IsTargetAsync when it connects again.

@@ -1,4 +1,5 @@
 using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.DataMigration.MySql.Connecting;
 
@@ -14,15 +15,14 @@ internal static class ReplicationOptions
         User = server.User,
         Password = server.Password?.Reveal() ?? "",
         ServerId = serverId,
-        AllowPublicKeyRetrieval = server.Security is null,
-        Tls = server.Security is { } tls ? TlsOf(tls) : null,
+        Tls = TlsOf(server),
+        TlsAdvice = TlsAdvice.ServerFile,
+
+        // The key is needed only without TLS, which means loopback or tls: off.
+        AllowPublicKeyRetrieval = true,
     };
 
-    public static BinlogTlsOptions TlsOf(TlsSettings tls) => new()
-    {
-        Verification = tls.VerifyHost ? TlsVerification.Identity : TlsVerification.Authority,
-        CaPem = tls.Ca is "" ? null : tls.Ca,
-        CertificatePem = tls.Certificate is "" ? null : tls.Certificate,
-        KeyPem = tls.Key?.Reveal(),
-    };
+    /// <summary>What is written about TLS; null for nothing.</summary>
+    public static BinlogTlsOptions? TlsOf(DatabaseServer server) =>
+        server.ReadTls() is { } tls ? tls with { KeyPem = server.Security?.Key?.Reveal() } : null;
 }

@@ -61,15 +61,17 @@ internal sealed class RollbackFiles(
     private static DatabaseServer WithoutSecrets(DatabaseServer login) => new(login.Host, login.Port, login.User);
 
     private static DatabaseServer WithSecrets(DatabaseServer login) =>
-        WithoutSecrets(login) with { Password = login.Password, Security = login.Security };
+        WithoutSecrets(login) with { Password = login.Password, Tls = login.Tls, Security = login.Security };
 
     private static string Login(DatabaseServer server, string variable) =>
         $"{{ host: {JsonText.Of(server.Host)}, port: {server.Port}, user: {JsonText.Of(server.User)}"
         + (server.Password is null ? "" : $", password-env: {variable}")
+        + (server.TlsMode is "" ? "" : $", tls: {JsonText.Of(server.TlsMode)}")
         + server.Security switch
         {
-            null => " }",
+            null or { Ca: "", Key: null } => " }",
             { Key: null } => ", security: { ssl-ca: ca.pem } }",
+            { Ca: "" } => ", security: { ssl-cert: client.pem, ssl-key: client-key.pem } }",
             _ => ", security: { ssl-ca: ca.pem, ssl-cert: client.pem, ssl-key: client-key.pem } }",
         };
 

@@ -66,7 +66,8 @@ internal static class Queries
     }
 
     /// <summary>A text in SQL, for the sql_mode of a source's sessions.</summary>
-    public static string Literal(string text) => $"'{MySqlHelper.EscapeString(text)}'";
+    public static string Literal(string text) =>
+        $"'{text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal)}'";
 
     /// <summary>The condition for one table in information_schema.</summary>
     public static string About(TableName table) =>

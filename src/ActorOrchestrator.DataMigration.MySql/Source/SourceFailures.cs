@@ -31,6 +31,7 @@ internal static class SourceFailures
         string server = scope.Server.Address;
         return failure switch
         {
+            BinlogException { IsTlsRefusal: true } refusal => OfTls(scope, refusal),
             BinlogException { Kind: BinlogErrorKind.AccessDenied or BinlogErrorKind.LoginUnsupported } log =>
                 Login(scope, log.Detail, log),
             BinlogException { Kind: BinlogErrorKind.MissingPrivilege } =>
@@ -48,12 +49,17 @@ internal static class SourceFailures
     }
 
     /// <summary>For a connection that does not read the log.</summary>
-    public static RunnerException OfQuery(SourceScope scope, BinlogException failure) => OfQuery(
-        scope,
-        (MySqlErrorCode)failure.ServerError,
-        failure.IsTransient || SqlSession.IsLocked(failure),
-        failure.ServerText ?? failure.Detail,
-        failure);
+    public static RunnerException OfQuery(SourceScope scope, BinlogException failure)
+    {
+        if (failure.IsTlsRefusal)
+        {
+            return OfTls(scope, failure);
+        }
+
+        bool isTransient = failure.IsTransient || SqlSession.IsLocked(failure);
+        return OfQuery(
+            scope, (MySqlErrorCode)failure.ServerError, isTransient, failure.ServerText ?? failure.Detail, failure);
+    }
 
     public static RunnerException Denied(SourceScope scope, string what, string privileges, Exception? cause = null) =>
         new(
@@ -77,6 +83,12 @@ internal static class SourceFailures
             : new(
                 "AO-SRC-4605", $"{server} refused a query: {said}. Fix the cause, and {scope.Resume}", cause: failure);
     }
+
+    private static RunnerException OfTls(SourceScope scope, BinlogException refusal) => new(
+        "AO-SRC-4601",
+        $"{Connections.Explain(scope.Server, refusal)} Pause the source's tasks, run ao source update <file>, then "
+        + scope.Resume,
+        cause: refusal);
 
     private static RunnerException Login(SourceScope scope, string sentence, Exception cause) =>
         new("AO-SRC-4601", $"{sentence} Run ao source update <file>, then {scope.Resume}", cause: cause);

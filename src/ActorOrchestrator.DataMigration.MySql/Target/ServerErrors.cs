@@ -52,13 +52,11 @@ internal static class ServerErrors
         bool isTransient = failure.ServerError > 0
             ? Classify(failure) is Trouble.Unreachable
             : failure.Kind is BinlogErrorKind.ConnectionLost or BinlogErrorKind.Corrupt
-                || failure.InnerException is AuthenticationException;
+                || failure is { InnerException: AuthenticationException, IsTlsRefusal: false };
+        string fix = failure.IsTlsRefusal ? "Change target-database" : "Correct the account, or target-database";
         return isTransient
             ? new("AO-TGT-4701", why, isPassing: true, failure)
-            : new(
-                "AO-TGT-4702",
-                $"{why} Correct the account, or target-database with ao task update <file>, {Resume}",
-                cause: failure);
+            : new("AO-TGT-4702", $"{why} {fix} with ao task update <file>, {Resume}", cause: failure);
     }
 
     public static RunnerException TooLarge(string subject, long bytes, ServerTraits server) => new(

@@ -79,7 +79,7 @@ internal sealed class ChangedRows
 
     /// <summary>The values that find the changed rows of a table, for each set of columns.</summary>
     public IEnumerable<(string[] Columns, IReadOnlySet<string> Values)> Of(TableName table) =>
-        from lookup in _values.GetValueOrDefault(table) ?? []
+        from lookup in _values.GetValueOrDefault(table) ?? [with(StringComparer.Ordinal)]
         select (lookup.Key.Split('\0'), (IReadOnlySet<string>)lookup.Value);
 
     /// <summary>Such a shard is no longer listed, and the target may still have its rows. Letter case is ignored, as

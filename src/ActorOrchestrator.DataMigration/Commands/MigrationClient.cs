@@ -45,7 +45,7 @@ public sealed class MigrationClient
     internal MigrationClient(Func<IEtcdClient> etcd, MigrationOptions? options, TimeProvider? time)
     {
         _etcd = etcd;
-        Options = options ?? new MigrationOptions();
+        Options = (options ?? new MigrationOptions()).WithKeyOf(etcd);
         Time = time ?? MigrationDefaults.Clock;
         string folder = DmKeys.Of(Options.Cluster).CommandFolder;
 
@@ -133,8 +133,13 @@ public sealed class MigrationClient
         ArgumentNullException.ThrowIfNull(command);
         TimeSpan patience = timeout == Timeout.InfiniteTimeSpan ? LongestWait : timeout ?? Limits.AnswerWait;
         ArgumentOutOfRangeException.ThrowIfLessThan(patience, TimeSpan.Zero, nameof(timeout));
-        SecretKey? key = Options.SecretKey;
-        MigrationCommand sent = key is null ? command : StoredSecrets.Encrypted(command, key);
+        SecretKey key = Options.SecretKey!;
+        if (StoredSecrets.SecretsOf(StoredSecrets.ServerOf(command)).Any() && key.Obstacle is { } obstacle)
+        {
+            return new MigrationReply.Refused("AO-CFG-4133", obstacle, []);
+        }
+
+        MigrationCommand sent = StoredSecrets.Encrypted(command, key);
         var value = new ArrayBufferWriter<byte>();
         Codec.Write(new CommandRecord(sent, By), value);
         Delivery delivery = await _mailbox.Value
@@ -149,7 +154,7 @@ public sealed class MigrationClient
             ? ReplyOf(AnswerOf(answered), answered.Revision)
             : NotTaken(patience);
         return reply is MigrationReply.Accepted accepted
-            ? accepted with { Notes = accepted.Notes.AddRange(StoredSecrets.Warnings(command, key)) }
+            ? accepted with { Notes = accepted.Notes.AddRange(StoredSecrets.Warnings(command)) }
             : reply;
     }
 

@@ -139,14 +139,9 @@ internal static class ConfigurationCatalogue
             "Provide it where the command runs."),
         new(
             "AO-CFG-4133",
-            "Stored credentials cannot be decrypted.",
-            "This process has no secret key, or not the one that encrypted them.",
-            "Give all members and commands the same --secret-key-file."),
-        new(
-            "AO-CFG-4134",
-            "Credentials are stored unencrypted.",
-            "No secret key was given, so every reader of etcd or its backups can see them.",
-            "Give members and commands --secret-key-file, change the password, and update the source or task."),
+            "Credentials cannot be encrypted or decrypted.",
+            "This process has no cluster secret that the other members could have, or not the one that was used.",
+            "Set AO_SECRET_KEY_FILE to the same file for all members and commands. `ao secret create` makes one."),
         new(
             "AO-CFG-4135",
             "A password may not be the real one.",

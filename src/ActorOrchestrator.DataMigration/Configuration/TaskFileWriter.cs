@@ -62,9 +62,10 @@ internal static class TaskFileWriter
             ["user"] = server.User,
             ["password"] = server.Password?.ToString(),
             ["max-allowed-packet"] = server.MaxAllowedPacket is 0 ? null : server.MaxAllowedPacket,
+            ["tls"] = server.Tls,
             ["security"] = server switch
             {
-                { Security: { } tls } => Write(tls),
+                { Security: { } tls } => Write(tls, hasMode: server.Tls is not null),
                 _ when server.Unknown?.ContainsKey("security") is true => [], // It was written, and empty.
                 _ => null,
             },
@@ -80,12 +81,12 @@ internal static class TaskFileWriter
         return fields;
     }
 
-    private static JsonObject Write(TlsSettings tls) => new()
+    private static JsonObject Write(TlsSettings tls, bool hasMode) => new()
     {
         ["ssl-ca-base64"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(tls.Ca)),
         ["ssl-cert-base64"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(tls.Certificate)),
         ["ssl-key-base64"] = tls.Key?.ToString(),
-        ["verify-host"] = tls.VerifyHost,
+        ["verify-host"] = hasMode ? null : tls.VerifyHost,
     };
 
     /// <summary>Removes what nobody has written: the versions of records, and empty fields.</summary>

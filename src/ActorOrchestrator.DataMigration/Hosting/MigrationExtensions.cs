@@ -32,6 +32,7 @@ public static class MigrationExtensions
         MigrationOptions used = MigrationRules.Checked(options ?? new MigrationOptions());
         var keys = DmKeys.Of(used.Cluster);
         Protect(orchestrator, used.SecretKey);
+        used = used.WithKeyOf(() => orchestrator.Client);
         MigrationReactors.AddMaster(
             orchestrator.AddSchema(keys.Schema), keys, used, Components);
         orchestrator.Monitor.Workloads.Add((etcd, time, _) => new TasksWorkload(etcd, used, time));
@@ -60,7 +61,8 @@ public static class MigrationExtensions
         {
             TimeProvider time = services?.GetService<TimeProvider>() ?? MigrationDefaults.Clock;
             new WorkerFolder(worker.Folder).Upgrade();
-            ConnectorSet connectors = StoredSecrets.Decrypting(worker.Connectors, options?.SecretKey);
+            SecretKey key = options?.SecretKey ?? SecretKey.OfCluster(() => orchestrator.Client);
+            ConnectorSet connectors = StoredSecrets.Decrypting(worker.Connectors, key);
             var runners = new RunnerFactory(new Downstreams(time), new FolderFiles(), connectors);
             var maker = new RunnerMaker(runners, new FolderFiles(), worker.Folder, time) { OnDdl = desk.LogDdl };
             if (services?.GetService<ILoggerFactory>() is { } logs)
@@ -98,14 +100,17 @@ public static class MigrationExtensions
 
     /// <summary>The parts of a master, in the order in which they decide.</summary>
     internal static IReadOnlyList<IComponent> Components() =>
-        [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent(), new MembershipComponent()];
+    [
+        new SchedulerComponent(), new PessimistComponent(), new OptimistComponent(), new MembershipComponent(),
+        new EncryptionComponent(),
+    ];
 
     // The application has read the key by itself, so a capture in the same host knows no path that it could refuse.
     private static void Protect(OrchestratorOptions orchestrator, SecretKey? key)
     {
         if (key is not null)
         {
-            orchestrator.Secrets.Add(key.Digits);
+            orchestrator.Secrets.AddRange(key.Disclosures);
         }
     }
 }

@@ -8,7 +8,8 @@ public sealed record MigrationOptions
     public string Cluster { get; init; } = "default";
 
     /// <summary>A <see cref="MigrationClient"/> encrypts passwords with it, and workers decrypt them.</summary>
-    /// <value>The default is null: they are stored unencrypted, with a warning.</value>
+    /// <value>The default is null: the cluster secret in the file that <c>AO_SECRET_KEY_FILE</c> names. If etcd is on
+    /// loopback, the user's own secret is enough.</value>
     public SecretKey? SecretKey { get; init; }
 
     /// <summary>How long a source waits for its lost worker to return before it moves to another one.</summary>
@@ -56,4 +57,8 @@ public sealed record MigrationOptions
     /// another member.</summary>
     /// <value>The default is 30 seconds; 1 second to 10 minutes.</value>
     public TimeSpan StartTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The same options, with the cluster secret of a client if they have no key.</summary>
+    internal MigrationOptions WithKeyOf(Func<Etcd.IEtcdClient?> client) =>
+        SecretKey is null ? this with { SecretKey = SecretKey.OfCluster(client) } : this;
 }

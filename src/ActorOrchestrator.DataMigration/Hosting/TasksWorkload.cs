@@ -10,6 +10,7 @@ namespace ActorOrchestrator.DataMigration.Hosting;
 internal sealed class TasksWorkload(IEtcdClient etcd, MigrationOptions options, TimeProvider time) : IWorkload
 {
     private readonly DmKeys _keys = DmKeys.Of(options.Cluster);
+    private readonly MigrationOptions _options = options.WithKeyOf(() => etcd);
     private SchedulerView? _view;
 
     public async Task<WorkloadReport> ReadAsync(long revision, CancellationToken stop)
@@ -28,6 +29,6 @@ internal sealed class TasksWorkload(IEtcdClient etcd, MigrationOptions options, 
             _view = SchedulerView.Of(_keys, keys);
         }
 
-        return new MigrationPicture(_view, options, time.GetUtcNow());
+        return new MigrationPicture(_view, _options, time.GetUtcNow());
     }
 }

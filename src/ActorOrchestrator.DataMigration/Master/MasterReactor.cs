@@ -65,7 +65,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
         ImmutableArray<ComponentSlot> running = _slots[.._started];
         ImmutableArray<MasterTick> ticks = [.. running.Select(slot => TickOf(slot.Name, snapshot, context))];
         var groups = ImmutableArray.CreateBuilder<PatchGroup>();
-        ImmutableHashSet<string> touched = [];
+        ImmutableHashSet<string> touched = [with(StringComparer.Ordinal)];
         if (_started == _slots.Length)
         {
             (ImmutableArray<PatchGroup> answers, touched) = _desk.Decide(snapshot, context, running, ticks);

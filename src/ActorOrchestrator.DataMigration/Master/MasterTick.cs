@@ -11,7 +11,7 @@ namespace ActorOrchestrator.DataMigration.Master;
 internal sealed class MasterTick(string component, DmKeys keys, Snapshot snapshot, MigrationOptions options)
 {
     private int _journaled;
-    private ImmutableHashSet<string> _touched = [];
+    private ImmutableHashSet<string> _touched = [with(StringComparer.Ordinal)];
 
     public DmKeys Keys => keys;
 

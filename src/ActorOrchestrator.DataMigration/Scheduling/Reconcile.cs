@@ -152,7 +152,7 @@ internal sealed class Reconcile
             });
         }
 
-        HashSet<string> isPlaced = [.. placed.Select(one => one.Source.Id)];
+        HashSet<string> isPlaced = [with(StringComparer.Ordinal), .. placed.Select(one => one.Source.Id)];
         foreach (IGrouping<string, StrayBound> lost in strays.Where(lost => !isPlaced.Contains(lost.Key)))
         {
             _packer.Add(new Change(lost.Key, 3 * lost.Count(), Unbind([.. lost], counted))
@@ -166,7 +166,8 @@ internal sealed class Reconcile
     private Func<PatchGroup, PatchGroup> Unbind(ImmutableArray<StrayBound> strays, HashSet<string> counted)
     {
         // A worker is lost once, however many sources it served.
-        HashSet<string> first = [.. strays.Where(stray => stray.IsLost && counted.Add(stray.Id.Worker))
+        HashSet<string> first =
+            [with(StringComparer.Ordinal), .. strays.Where(stray => stray.IsLost && counted.Add(stray.Id.Worker))
             .Select(stray => stray.Id.Worker)];
         return group => strays.Aggregate(group, (some, stray) =>
         {

@@ -11,7 +11,8 @@ internal static class UniqueKeys
 
     public static bool Has(TableSchema table, IndexSchema key) => table.Indexes.Any(index => AreSame(index, key));
 
-    private static HashSet<string> PartsOf(IndexSchema index) => [.. index.Columns.Select(part => $"{part}")];
+    private static HashSet<string> PartsOf(IndexSchema index) =>
+        [with(StringComparer.Ordinal), .. index.Columns.Select(part => $"{part}")];
 }
 
 /// <summary>Unique keys that would refuse the rows of a shard, because it drops them, or joins without them.</summary>

@@ -42,6 +42,9 @@ internal static class ShardDdls
 
     public static bool ChangeOnlyIndexes(IEnumerable<string> ddls) => ddls.Select(Read).All(IsIndex);
 
+    public static bool DropsUniqueKey(IEnumerable<string> ddls, TableSchema before) =>
+        ddls.Select(Read).OfType<DropIndex>().Any(drop => before.Index(drop.Index) is { IsUnique: true });
+
     /// <summary>Whether another shard has the result of statements, and so will never reach them.</summary>
     public static bool AreNeedlessIn(TableSchema other, IEnumerable<string> ddls, TableSchema before)
     {

@@ -55,6 +55,7 @@ internal static class ShardForms
 
     private static HashSet<string> CascadesOf(TableSchema schema) =>
     [
+        with(StringComparer.Ordinal),
         .. schema.Columns.Select(column => column.Name)
             .Where(name => name.StartsWith(CascadePrefix, StringComparison.Ordinal)),
     ];

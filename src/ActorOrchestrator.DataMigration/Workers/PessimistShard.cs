@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.ShardDdl;
 
 namespace ActorOrchestrator.DataMigration.Workers;
 
@@ -25,7 +26,7 @@ internal static class PessimistShard
             DdlAnswer? answer = FindOpenRound(work, shard, runner)
                 ?? ShardLeads.TryEndWait(work, shard, runner, ShardMode.Pessimistic, source => !WaitsAlike(source))
                 ?? FindDeadlock(work, shard, runner, info?.State.ModRevision ?? 0);
-            if (answer is not null)
+            if (answer is not null && !MustAnnounce(answer, info?.Value, ddl))
             {
                 return [answer];
             }
@@ -52,6 +53,13 @@ internal static class PessimistShard
             || work.Snapshot.ValueOf(work.Keys.PessimistInfos, shard with { Source = source })?.Ddls
                 .SequenceEqual(ddl.Ddls) is true;
     }
+
+    /// <summary>A shard that drops a unique key alone publishes its new definition only afterwards. Meanwhile another
+    /// source would find that all shards have a key which the target lacks, and add it again. The info prevents that.
+    /// </summary>
+    private static bool MustAnnounce(DdlAnswer answer, PessimistInfo? info, DdlWait ddl) =>
+        answer is DdlAnswer.Behind && (info is null || !IsAbout(info, ddl))
+        && ShardDdls.DropsUniqueKey(ddl.Ddls, TableSchema.Parse(ddl.Before));
 
     /// <summary>A source can turn to another lock, after a restart or a yield, just as the leader has the first one
     /// executed. The others enter no further lock until it has returned and skipped those DDLs.</summary>

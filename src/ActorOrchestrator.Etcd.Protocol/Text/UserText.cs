@@ -20,6 +20,11 @@ internal static class UserText
     /// escapes that backslash too. Use it only for text that has not been escaped before.</param>
     public static string Escape(string text, bool isValue = false)
     {
+        if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~') && !text.Contains('\\', StringComparison.Ordinal))
+        {
+            return text;
+        }
+
         StringBuilder? escaped = null;
         int copied = 0;
         for (int at = 0; at < text.Length;)

@@ -7,10 +7,12 @@ internal sealed partial class EndpointRefresh : IDisposable
 {
     private readonly Calls _calls;
     private readonly ITimer _timer;
+    private readonly Func<EtcdEndpoint, bool> _isExposed;
 
-    public EndpointRefresh(Calls calls, TimeSpan interval)
+    public EndpointRefresh(Calls calls, TimeSpan interval, EtcdClientOptions options)
     {
         _calls = calls;
+        _isExposed = options.WouldDisclosePassword;
         _timer = calls.Time.CreateTimer(
             static refresh => _ = ((EndpointRefresh)refresh!).RefreshAsync(), this, interval, interval);
     }
@@ -44,7 +46,7 @@ internal sealed partial class EndpointRefresh : IDisposable
         {
             MemberListResponse list = await _calls.UnaryAsync(
                 EtcdMethods.MemberList, new MemberListRequest(), default, CancellationToken.None).ConfigureAwait(false);
-            _calls.ReplaceEndpoints(EndpointsOf(list));
+            _calls.ReplaceEndpoints([.. EndpointsOf(list).Where(endpoint => !_isExposed(endpoint))]);
         }
         catch (EtcdException e)
         {

@@ -8,34 +8,49 @@ namespace ActorOrchestrator.Etcd.Maintaining;
 /// <summary>Reads a snapshot at the pace of its reader: what was not read yet holds the server back.</summary>
 internal sealed class SnapshotReader : IStreamSink
 {
+    // An endpoint that is not reached makes the client choose another. A cluster of seven works without three.
+    private const int MaxAttempts = 4;
+
     private readonly Lock _gate = new();
     private readonly TaskCreationOptions _continuations;
+    private readonly bool _isLastAttempt;
     private readonly Queue<(SnapshotResponse Blob, int Bytes)> _blobs = new();
     private TaskCompletionSource? _signal;
     private EtcdException? _failure;
     private bool _ended;
 
-    private SnapshotReader(TaskCreationOptions continuations) => _continuations = continuations;
+    private SnapshotReader(TaskCreationOptions continuations, bool isLastAttempt) =>
+        (_continuations, _isLastAttempt) = (continuations, isLastAttempt);
+
+    private bool IsRetried => !_isLastAttempt && _failure is { Sent: SendState.NotSent };
 
     public static async IAsyncEnumerable<SnapshotResponse> ReadAsync(
         IEtcdCalls calls, CallOptions options, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var reader = new SnapshotReader(calls.Continuations);
-        OpenStream stream = await calls.OpenStreamAsync(
-            EtcdMethods.Snapshot, options, CallLane.Calls, readsSlowly: true, reader, cancellationToken)
-            .ConfigureAwait(false);
-        try
+        for (int attempt = 1; ; attempt++)
         {
-            stream.Call.Send(new SnapshotRequest(), last: true);
-            while (await reader.NextAsync(cancellationToken).ConfigureAwait(false) is var (blob, bytes))
+            var reader = new SnapshotReader(calls.Continuations, isLastAttempt: attempt == MaxAttempts);
+            OpenStream stream = await calls.OpenStreamAsync(
+                EtcdMethods.Snapshot, options, CallLane.Calls, readsSlowly: true, reader, cancellationToken)
+                .ConfigureAwait(false);
+            try
             {
-                stream.Call.Consumed(bytes);
-                yield return blob;
+                stream.Call.Send(new SnapshotRequest(), last: true);
+                while (await reader.NextAsync(cancellationToken).ConfigureAwait(false) is var (blob, bytes))
+                {
+                    stream.Call.Consumed(bytes);
+                    yield return blob;
+                }
             }
-        }
-        finally
-        {
-            stream.Call.Abort();
+            finally
+            {
+                stream.Call.Abort();
+            }
+
+            if (!reader.IsRetried)
+            {
+                yield break;
+            }
         }
     }
 
@@ -91,7 +106,7 @@ internal sealed class SnapshotReader : IStreamSink
 
                 if (_ended)
                 {
-                    return _failure is null ? null : throw _failure;
+                    return _failure is null || IsRetried ? null : throw _failure;
                 }
 
                 wait = _signal = new TaskCompletionSource(_continuations);

@@ -73,6 +73,11 @@ internal sealed class InProcessCall : IEtcdCall
         {
             IMessage request = InProcessRequest.Copy(
                 message, _served.Method.RequestReader, _transport.MaxMessageBytes);
+            if (_transport.LeavesCallersThread)
+            {
+                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            }
+
             reply = await _transport.Services.CallAsync(_served.Method, request, _call).ConfigureAwait(false);
             _transport.Ledger.Ended(_served, GrpcStatusCode.OK, _life, request);
         }

@@ -29,6 +29,10 @@ internal sealed class InProcessTransport(
     /// <summary>Serves streams in place of the thread pool; null for the pool.</summary>
     public OwnThreadQueue? OwnThread { get; init; }
 
+    /// <summary>Whether calls with one request are served by the thread pool too. A write can flush the log on the
+    /// thread that serves it, which must not be that of an actor.</summary>
+    public bool LeavesCallersThread { get; init; }
+
     /// <summary>Who answers.</summary>
     public IEtcdServices Services => services;
 

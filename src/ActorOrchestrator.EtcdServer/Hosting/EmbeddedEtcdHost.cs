@@ -12,7 +12,7 @@ internal sealed class EmbeddedEtcdHost(
     private readonly StorePlan _plan = guard.Plan;
     private EmbeddedEtcd? _server;
 
-    /// <summary>Its data has the cluster's token and the passwords of tasks.</summary>
+    /// <summary>Its data has the states of entities, and the encrypted passwords of tasks.</summary>
     public EmbeddedSecrets Secrets => new(
     [
         options.Tls?.KeyFile, options.PeerTls?.KeyFile,
@@ -41,10 +41,12 @@ internal sealed class EmbeddedEtcdHost(
 
             // A call inside the process has no certificate to name its user. Other members are reached by the pool.
             var thread = new OwnThreadQueue("etcd keep-alives");
-            bool canRenew = Server.IsOnlyMember && options.Tls is not { ClientCertAuth: true };
+            bool needsNoSocket = Server.IsOnlyMember && options.Tls is not { ClientCertAuth: true };
             return new EmbeddedAccess(Server.Address)
             {
-                OpenKeepAlives = canRenew ? () => Server.OpenTransport(thread) : null,
+                Open = needsNoSocket
+                    ? isForLeases => Server.OpenTransport(isForLeases ? thread : null, leavesCallersThread: true)
+                    : null,
             };
         }
     }

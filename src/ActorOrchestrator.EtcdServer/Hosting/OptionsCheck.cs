@@ -41,11 +41,6 @@ internal static class OptionsCheck
             Between(nameof(options.MaxRequestBytes), options.MaxRequestBytes, 1 << 10, 1 << 30),
             Between(nameof(options.AutoCompactionRetention), options.AutoCompactionRetention, -1, 1L << 40),
             Wrong(
-                nameof(options.Tls), "nothing",
-                options.Tls is not null
-                    || !options.ListenClientUrls.Concat(options.ListenMetricsUrls).Any(endpoint => endpoint.Tls),
-                "certificates, since an address is https", "new EtcdServerTlsOptions(\"server.crt\", \"server.key\")"),
-            Wrong(
                 nameof(options.Tls), "ClientCertAuth without TrustedCaFile",
                 options.Tls is not { ClientCertAuth: true, TrustedCaFile: null },
                 "both, since a CA has to vouch for the names",

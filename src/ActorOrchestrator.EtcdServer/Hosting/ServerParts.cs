@@ -126,6 +126,7 @@ internal sealed record ServerParts(
         SlowCall = options.WarningUnaryRequestDuration,
         Time = options.Time ?? Clock,
         Tls = options.Tls is { } tls ? Securing(tls) : null,
+        Derived = new AccessRules(options).DeriveForClients(),
         MaxRequestBytes = options.MaxRequestBytes,
         Version = Version,
         CorsOrigins = [.. options.Cors],
@@ -136,14 +137,17 @@ internal sealed record ServerParts(
     private static PeerSetting Peering(EtcdServerOptions options)
     {
         TimeProvider time = options.Time ?? Clock;
+        var access = new AccessRules(options);
+        IServerCertificates? certificates = options.PeerTls is { } tls
+            ? new ServerCertificates(Securing(tls), time, options.Log)
+            : access.DeriveForMembers();
         return new()
         {
-            Sockets = new PeerSockets(
-                options.PeerTls is { } tls ? new ServerCertificates(Securing(tls), time, options.Log) : null,
-                [.. options.PeerCertAllowedCn]),
-            Addresses = options.ListenPeerUrls.Count > 0
-                ? [.. options.ListenPeerUrls]
-                : [.. Founding.PeerUrls(options).Where(MemberRules.IsPeerUrl).Select(AddressOf)],
+            Sockets = new PeerSockets(certificates, [.. options.PeerCertAllowedCn])
+            {
+                CallsOnlyWithTls = access.CallsOnlyWithTls,
+            },
+            Addresses = access.PeerAddresses,
             HeartbeatInterval = options.HeartbeatInterval,
             ElectionTimeout = options.ElectionTimeout,
             MaxRequestBytes = options.MaxRequestBytes,
@@ -151,12 +155,6 @@ internal sealed record ServerParts(
             Metrics = new ServerMetrics(),
             Log = options.Log,
         };
-    }
-
-    private static EtcdEndpoint AddressOf(string url)
-    {
-        var address = new Uri(url);
-        return new EtcdEndpoint(address.IdnHost, address.Port, Tls: address.Scheme is "https");
     }
 
     // A method of its own: whoever has no TLS need not load its library.

@@ -34,9 +34,8 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
             OptionsCheck.ThrowIfWrong(options);
         }
 
-        EtcdAddress? address = hasConnectionString
-            ? null
-            : new EtcdAddress([.. members.Select(member => ClientEndpointOf(member.First(), options)).Distinct()]);
+        RequireProtection(members.SelectMany(urls => urls).Select(EtcdEndpoint.Parse), options);
+        EtcdAddress? address = hasConnectionString ? null : ClientAddressOf(members, options);
         string name = options.Name.Equals(Defaults.Name, StringComparison.Ordinal) ? machine : options.Name;
         if (members.FirstOrDefault(member => member.Key.Equals(name, StringComparison.OrdinalIgnoreCase))
             is not { } self)
@@ -67,6 +66,34 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
         return options.DataDir is not null ? new StorePlan() : throw NotConfigured();
     }
 
+    // A replica that is only a client is refused too, so that the first one of a deploy says what is missing.
+    private static void RequireProtection(IEnumerable<EtcdEndpoint> peers, EtcdServerOptions options)
+    {
+        foreach (EtcdEndpoint peer in peers)
+        {
+            if (!peer.Tls && !options.Insecure)
+            {
+                throw AccessRules.Open($"The member at {peer}", $"{Section}:InitialCluster");
+            }
+
+            if (peer.Tls && options is { PeerTls: null, Secret.IsShared: false } && !LoopbackHosts.Contains(peer.Host))
+            {
+                throw AccessRules.NotShared(peer);
+            }
+        }
+    }
+
+    private static EtcdAddress ClientAddressOf(ILookup<string, string> members, EtcdServerOptions options)
+    {
+        EtcdEndpoint[] endpoints = [.. members.Select(member => ClientEndpointOf(member.First(), options))];
+
+        // While a cluster moves to TLS, the members that have not been restarted yet still serve plaintext.
+        IEnumerable<EtcdEndpoint> plain = options is { Insecure: true, Tls: null }
+            ? endpoints.Select(endpoint => endpoint with { Tls = false })
+            : [];
+        return new EtcdAddress([.. endpoints.Concat(plain).Distinct()]);
+    }
+
     private static void CompleteAddresses(EtcdServerOptions options, string peerUrl, bool hasConnectionString)
     {
         EtcdEndpoint client = ClientEndpointOf(peerUrl, options);
@@ -78,14 +105,6 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
 
         if (options.ListenClientUrls.SequenceEqual(Defaults.ListenClientUrls))
         {
-            if (options is { PeerTls: not null, Tls: null })
-            {
-                throw new ServerException(
-                    "AO-SRV-7001",
-                    $"{Section}:PeerTls is set, but the client port would be open without TLS. Set {Section}:Tls too, "
-                    + $"or choose the port with {Section}:ListenClientUrls.");
-            }
-
             options.ListenClientUrls[0] = Listenable(client);
         }
 
@@ -108,7 +127,7 @@ internal sealed record StorePlan(string? WhyNoServer = null, EtcdAddress? Member
     private static EtcdEndpoint ClientEndpointOf(string peerUrl, EtcdServerOptions options)
     {
         var peer = EtcdEndpoint.Parse(peerUrl);
-        return new EtcdEndpoint(peer.Host, peer.Port - 1, Tls: options.Tls is not null);
+        return new EtcdEndpoint(peer.Host, peer.Port - 1, Tls: peer.Tls || options.Tls is not null);
     }
 
     private static EtcdEndpoint Listenable(EtcdEndpoint endpoint) =>

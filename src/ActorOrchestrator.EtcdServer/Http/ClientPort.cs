@@ -19,7 +19,7 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <param name="log">Is told when accepting fails.</param>
 internal sealed partial class ClientPort(
     IConnectionListener listener,
-    ServerCertificates? certificates,
+    IServerCertificates? certificates,
     bool isForMetrics,
     ConnectionQueue http1,
     ConnectionQueue http2,

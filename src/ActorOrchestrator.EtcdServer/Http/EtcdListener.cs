@@ -55,8 +55,8 @@ internal sealed class EtcdListener : IAsyncDisposable
     public static async Task<EtcdListener> StartAsync(
         ListenerOptions options, IEtcdServices services, IServerState state, ILogger log)
     {
-        ServerCertificates? certificates =
-            options.Tls is { } files ? new ServerCertificates(files, options.Time, log) : null;
+        IServerCertificates? certificates =
+            options.Tls is { } files ? new ServerCertificates(files, options.Time, log) : options.Derived;
         var http1 = new ConnectionQueue("http1");
         var http2 = new ConnectionQueue("http2");
         var stopping = new CancellationTokenSource();
@@ -123,7 +123,8 @@ internal sealed class EtcdListener : IAsyncDisposable
 
     private void Announce(ILogger log, bool needsCertificates)
     {
-        foreach (EtcdEndpoint open in Endpoints.Where(endpoint => needsCertificates && !endpoint.Tls))
+        foreach (EtcdEndpoint open in Endpoints.Where(
+            endpoint => !endpoint.Tls && (needsCertificates || !LoopbackHosts.Contains(endpoint.Host))))
         {
             AccessLog.Open(log, "AO-SRV-7206", open);
         }
@@ -166,7 +167,7 @@ internal sealed class EtcdListener : IAsyncDisposable
 
     /// <returns>Null if somebody else has the port now: any other will do.</returns>
     private static async Task<IConnectionListener?> TryBindAsync(
-        SocketTransportFactory sockets, EtcdEndpoint address, ServerCertificates? certificates)
+        SocketTransportFactory sockets, EtcdEndpoint address, IServerCertificates? certificates)
     {
         try
         {
@@ -179,7 +180,7 @@ internal sealed class EtcdListener : IAsyncDisposable
     }
 
     private static async Task<IConnectionListener> BindAsync(
-        SocketTransportFactory sockets, EtcdEndpoint address, ServerCertificates? certificates)
+        SocketTransportFactory sockets, EtcdEndpoint address, IServerCertificates? certificates)
     {
         if (address.Tls && certificates is null)
         {

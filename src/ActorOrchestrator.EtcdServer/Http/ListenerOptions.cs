@@ -25,6 +25,9 @@ internal sealed record ListenerOptions
     /// <summary>Certificates, for addresses with <c>https</c>.</summary>
     public ServerTlsFiles? Tls { get; init; }
 
+    /// <summary>Takes the place of <see cref="Tls"/> if that is null.</summary>
+    public SecretCertificates? Derived { get; init; }
+
     /// <summary>The largest request of the application, in bytes. gRPC lets 512 KiB more through (G3).</summary>
     public int MaxRequestBytes { get; init; } = 1_572_864;
 

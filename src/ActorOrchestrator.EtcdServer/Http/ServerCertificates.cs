@@ -8,7 +8,7 @@ namespace ActorOrchestrator.EtcdServer.Http;
 
 /// <summary>The certificates with which connections are secured. A file that changes counts from the next connection
 /// on, also if it is changed by a link.</summary>
-internal sealed partial class ServerCertificates
+internal sealed partial class ServerCertificates : IServerCertificates
 {
     private readonly Lock _gate = new();
     private readonly ServerTlsFiles _files;
@@ -73,7 +73,7 @@ internal sealed partial class ServerCertificates
     {
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(texts.Certificate);
-        X509Certificate2 own = ReadWithKey(texts);
+        X509Certificate2 own = TlsKeys.MakeUsable(X509Certificate2.CreateFromPem(texts.Certificate, texts.Key));
         DateTime now = _time.GetUtcNow().UtcDateTime;
         if (now < own.NotBefore.ToUniversalTime() || now > own.NotAfter.ToUniversalTime())
         {
@@ -111,21 +111,6 @@ internal sealed partial class ServerCertificates
         }
 
         return options;
-    }
-
-    private static X509Certificate2 ReadWithKey(PemTexts texts)
-    {
-        var certificate = X509Certificate2.CreateFromPem(texts.Certificate, texts.Key);
-        if (!OperatingSystem.IsWindows())
-        {
-            return certificate;
-        }
-
-        // Windows' TLS takes no key that exists only in memory.
-        using (certificate)
-        {
-            return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
-        }
     }
 
     [LoggerMessage(7208, LogLevel.Warning, "{Code} {File} is valid from {Start} to {End} only: clients refuse it.")]

@@ -35,7 +35,7 @@ internal sealed class TlsPipe : IDuplexPipe
     /// <exception cref="IOException">They agree on nothing, or the client may not come in, or has gone.</exception>
     public static async Task<bool> SecureAsync(
         ConnectionContext connection,
-        ServerCertificates certificates,
+        IServerCertificates certificates,
         RefusedClients refused,
         CancellationToken cancelled)
     {

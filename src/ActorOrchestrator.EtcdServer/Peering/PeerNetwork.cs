@@ -83,12 +83,23 @@ internal sealed class PeerNetwork(MemberIdentity identity, PeerSetting setting) 
     public bool IsMember(ulong id) => _members.All.ContainsKey(id);
 
     /// <summary>Where a member is called; nowhere if that is not known.</summary>
-    public ImmutableArray<string> AddressesOf(ulong id) =>
-        _members.All.TryGetValue(id, out Member? member) ? [.. member.PeerURLs] : _others.GetValueOrDefault(id, []);
+    public ImmutableArray<string> AddressesOf(ulong id)
+    {
+        ImmutableArray<string> announced = _others.GetValueOrDefault(id, []);
+        return _members.All.TryGetValue(id, out Member? member)
+            ? PeerUrl.Choose(member.PeerURLs, announced)
+            : announced;
+    }
+
+    /// <summary>This member with the URLs at which it can be called; null if it is not in the table.</summary>
+    public Member? Self()
+    {
+        Member? stored = _members.All.GetValueOrDefault(identity.MemberId);
+        return stored is not null && setting.ListensOnlyWithTls ? PeerUrl.WithTls(stored) : stored;
+    }
 
     /// <summary>What this member says first when it calls.</summary>
-    public Greeting GreetingAsCaller() => new(
-        Greeting.OwnVersion, identity, [.. _members.All.Values.Where(member => member.ID == identity.MemberId)]);
+    public Greeting GreetingAsCaller() => new(Greeting.OwnVersion, identity, Self() is { } self ? [self] : []);
 
     /// <summary>What it says first when it is called.</summary>
     public Greeting GreetingAsCalled() => new(Greeting.OwnVersion, identity, [.. _members.All.Values]);

@@ -30,6 +30,9 @@ internal sealed record PeerSetting
     /// <summary>Is told of members that cannot be reached.</summary>
     public required ILogger Log { get; init; }
 
+    /// <summary>Whether it can be called only with TLS.</summary>
+    public bool ListensOnlyWithTls => !Addresses.IsEmpty && Addresses.All(address => address.Tls);
+
     /// <summary>How long a connection may take to open, or be silent: TCP alone would wait for minutes.</summary>
     public TimeSpan Patience => TimeSpan.FromSeconds(2) + (3 * ElectionTimeout);
 

@@ -10,8 +10,11 @@ namespace ActorOrchestrator.EtcdServer.Peering;
 /// <summary>Makes the connections between members, with TLS where their addresses say https.</summary>
 /// <param name="certificates">Shown to callers and to those who are called; null without TLS.</param>
 /// <param name="allowedNames">The common names that callers may have; none allows all.</param>
-internal sealed class PeerSockets(ServerCertificates? certificates, ImmutableArray<string> allowedNames)
+internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableArray<string> allowedNames)
 {
+    /// <summary>Whether an <c>http</c> URL of another member is called with TLS too.</summary>
+    public bool CallsOnlyWithTls { get; init; }
+
     /// <summary>Whether an exception only says that a connection has failed, or must not be used.</summary>
     public static bool IsOfConnection(Exception failure) => failure is IOException or SocketException
         or InvalidDataException or OperationCanceledException or ObjectDisposedException;
@@ -60,7 +63,7 @@ internal sealed class PeerSockets(ServerCertificates? certificates, ImmutableArr
         {
             await socket.ConnectAsync(address.IdnHost, address.Port, cancelled).ConfigureAwait(false);
             Stream plain = new NetworkStream(socket, ownsSocket: true);
-            return address.Scheme is "https"
+            return address.Scheme is "https" || CallsOnlyWithTls
                 ? await SecureAsClientAsync(plain, address.IdnHost, cancelled).ConfigureAwait(false)
                 : plain;
         }
@@ -97,7 +100,8 @@ internal sealed class PeerSockets(ServerCertificates? certificates, ImmutableArr
     private async Task<Stream> SecureAsClientAsync(Stream plain, string host, CancellationToken cancelled)
     {
         SslServerAuthenticationOptions own = certificates?.Current()
-            ?? throw new InvalidDataException("its address is https, but this member has no peer certificate");
+            ?? throw new InvalidDataException(
+                "its address is https, but this member has no secret or peer certificate");
         var tls = new SslStream(plain);
         try
         {
@@ -109,6 +113,12 @@ internal sealed class PeerSockets(ServerCertificates? certificates, ImmutableArr
                 EnabledSslProtocols = own.EnabledSslProtocols,
                 CipherSuitesPolicy = own.CipherSuitesPolicy,
             };
+            if (certificates is SecretCertificates derived)
+            {
+                options.RemoteCertificateValidationCallback = (_, called, _, _) =>
+                    derived.Authority.RequireServer(called);
+            }
+
             await tls.AuthenticateAsClientAsync(options, cancelled).ConfigureAwait(false);
             return tls;
         }

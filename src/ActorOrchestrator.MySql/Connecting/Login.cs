@@ -33,7 +33,7 @@ internal sealed class Login(PacketChannel channel, BinlogOptions options, bool i
     private const uint MariaDbBulk = 0x4;
 
     private readonly byte[] _password = Encoding.UTF8.GetBytes(options.Password ?? "");
-    private BinlogTlsOptions? _tls = options.Tls;
+    private BinlogTlsOptions? _tls = TlsPolicy.For(options.Host, options.Tls);
     private string _method = Native;
     private byte[] _salt = [];
     private bool _hasAskedForKey;
@@ -57,7 +57,8 @@ internal sealed class Login(PacketChannel channel, BinlogOptions options, bool i
         if (_tls is { } tls)
         {
             await channel.WriteAsync(head, cancellation).ConfigureAwait(false);
-            await TlsHandshake.RunAsync(channel, options.Host, tls, cancellation).ConfigureAwait(false);
+            await TlsHandshake.RunAsync(channel, options.Host, tls, options.TlsAdvice, cancellation)
+                .ConfigureAwait(false);
         }
 
         byte[] proof = Proof();
@@ -98,8 +99,7 @@ internal sealed class Login(PacketChannel channel, BinlogOptions options, bool i
         long offered = reader.Little(2);
         if ((offered & Tls) == 0 && _tls is not null)
         {
-            _tls = _tls.IsOptional ? null : throw new BinlogException(
-                BinlogErrorKind.TlsFailed, "The server does not offer TLS. Start it with --ssl-cert and --ssl-key.");
+            _tls = _tls.IsOptional ? null : throw options.TlsAdvice.NotOffered();
         }
 
         reader.Take(5);

@@ -11,14 +11,15 @@ internal sealed class TlsCertificates
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
-    private readonly TlsVerification _verification;
+    private readonly BinlogTlsOptions _tls;
     private readonly X509Certificate2Collection? _authorities;
     private readonly X509Certificate2Collection _ownChain = [];
     private SslPolicyErrors _refused;
+    private string? _fingerprint;
 
     private TlsCertificates(BinlogTlsOptions tls)
     {
-        _verification = tls.Verification;
+        _tls = tls;
         if (Read(tls.CaFile, tls.CaPem) is { } authorities)
         {
             _authorities = [];
@@ -97,6 +98,16 @@ internal sealed class TlsCertificates
     /// <summary>A <see cref="RemoteCertificateValidationCallback"/>.</summary>
     public bool Accepts(object sender, X509Certificate? certificate, X509Chain? sent, SslPolicyErrors errors)
     {
+        _fingerprint =
+            certificate is null ? null : TlsPolicy.FingerprintOf(certificate.GetCertHash(HashAlgorithmName.SHA256));
+        if (_tls.IsPinned)
+        {
+            bool isKnown =
+                TlsPolicy.SplitFingerprints(_tls.Fingerprints!).Contains(_fingerprint, StringComparer.Ordinal);
+            _refused = isKnown ? SslPolicyErrors.None : SslPolicyErrors.RemoteCertificateChainErrors;
+            return isKnown;
+        }
+
         // The SQL driver takes no policy, so the chain that it has judged may be that of the system's authorities.
         if (_authorities is not null && certificate is X509Certificate2 leaf)
         {
@@ -107,7 +118,7 @@ internal sealed class TlsCertificates
                 : errors | SslPolicyErrors.RemoteCertificateChainErrors;
         }
 
-        _refused = _verification switch
+        _refused = _tls.Verification switch
         {
             TlsVerification.None => SslPolicyErrors.None,
             TlsVerification.Authority => errors & ~SslPolicyErrors.RemoteCertificateNameMismatch,
@@ -116,14 +127,22 @@ internal sealed class TlsCertificates
         return _refused is SslPolicyErrors.None;
     }
 
-    /// <summary>Why <see cref="Accepts"/> has refused the server; null if it has not.</summary>
-    public string? WhyRefused(string host) => _refused switch
+    /// <summary>Why <see cref="Accepts"/> has refused the server's certificate; null if it has not.</summary>
+    public BinlogException? RefusalOf(string host, TlsAdvice advice, Exception cause)
     {
-        SslPolicyErrors.None => null,
-        SslPolicyErrors.RemoteCertificateNameMismatch =>
-            $"The server's certificate does not name '{host}'. Connect by a name that it has.",
-        _ => "The server's certificate is expired or not signed by a trusted authority. Check the CA file.",
-    };
+        if (_refused is SslPolicyErrors.None || _fingerprint is null)
+        {
+            return null;
+        }
+
+        string why = _refused switch
+        {
+            _ when _tls.IsPinned => "The server's certificate is not the pinned one.",
+            SslPolicyErrors.RemoteCertificateNameMismatch => $"The server's certificate does not name '{host}'.",
+            _ => "The server's certificate is expired or not signed by a trusted root CA.",
+        };
+        return advice.Unverified(why, _fingerprint, _tls, cause);
+    }
 
     private static string? Read(string? file, string? text)
     {

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.MySql.Connecting;
 internal static class TlsHandshake
 {
     public static async Task RunAsync(
-        PacketChannel channel, string host, BinlogTlsOptions tls, CancellationToken cancellation)
+        PacketChannel channel, string host, BinlogTlsOptions tls, TlsAdvice advice, CancellationToken cancellation)
     {
         var certificates = TlsCertificates.Load(tls);
         string name = string.IsNullOrEmpty(tls.ServerName) ? host : tls.ServerName;
@@ -19,10 +19,8 @@ internal static class TlsHandshake
         }
         catch (AuthenticationException error)
         {
-            throw new BinlogException(
-                BinlogErrorKind.TlsFailed,
-                certificates.WhyRefused(name) ?? $"The TLS handshake failed: {error.GetBaseException().Message}",
-                error);
+            throw certificates.RefusalOf(name, advice, error) ?? new BinlogException(
+                BinlogErrorKind.TlsFailed, $"The TLS handshake failed: {error.GetBaseException().Message}", error);
         }
     }
 }

@@ -24,7 +24,8 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     {
         (Charset, Details) = (charset, details);
         Indexes = indexes.Sort((left, right) => string.CompareOrdinal(left.Name, right.Name));
-        HashSet<string> primary = [.. Indexes.Where(index => index.IsPrimary).SelectMany(index => index.Columns)
+        HashSet<string> primary =
+            [with(StringComparer.Ordinal), .. Indexes.Where(index => index.IsPrimary).SelectMany(index => index.Columns)
             .Select(column => column.Name)];
         Columns = [.. columns.Select(column => Settle(column, primary.Contains(column.Name)))];
         _columns = Columns.ToImmutableDictionary(column => column.Name, StringComparer.Ordinal);

@@ -1,4 +1,3 @@
-using System.Net;
 using ActorOrchestrator.MySql.Schemas;
 using ActorOrchestrator.MySql.Servers;
 
@@ -7,8 +6,6 @@ namespace ActorOrchestrator.MySql.Sources;
 /// <summary>Finds every reason why the log of a server may lack changes that a reader needs. Pure.</summary>
 internal static class SourceCheck
 {
-    public const string PlainText = "The connection has no TLS, so rows cross the network in plain text.";
-
     /// <summary>A thousand shards mostly have the same fault.</summary>
     private const int NamesShown = 5;
 
@@ -20,10 +17,6 @@ internal static class SourceCheck
         .. Settings(source.Server, needs), .. Access(source), .. Replica(source), .. Filters(source, needs),
         .. Retention(source), .. Tables(source),
     ];
-
-    public static bool IsPlainText(string host, bool hasTls) => !hasTls
-        && !host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        && !(IPAddress.TryParse(host, out IPAddress? address) && IPAddress.IsLoopback(address));
 
     public static IEnumerable<SourceFinding> Settings(ServerProfile server, SourceNeeds needs)
     {
@@ -76,11 +69,6 @@ internal static class SourceCheck
         {
             yield return new(SourceProblem.MissingPrivilege, "The account may not read the binlog. Run: GRANT "
                 + $"REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO {source.Account};");
-        }
-
-        if (source.IsPlainText)
-        {
-            yield return new(SourceProblem.PlainText, PlainText);
         }
     }
 

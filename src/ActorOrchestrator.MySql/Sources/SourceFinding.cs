@@ -19,7 +19,6 @@ internal enum SourceProblem
     ReplicaFilter,
     ReplicationStands,
     ShortRetention,
-    PlainText,
     Cascade,
     SystemVersioned,
 }
@@ -58,8 +57,6 @@ internal sealed record SourceState(ServerProfile Server, Replication Replication
 
     /// <summary>The <c>binlog retention hours</c> of RDS and Aurora, 0 for none; null if they are not known.</summary>
     public int? RetentionHours { get; init; }
-
-    public bool IsPlainText { get; init; }
 
     /// <summary>Those that are read.</summary>
     public ImmutableDictionary<QualifiedName, SourceTable> Tables { get; init; } = [];

@@ -123,7 +123,6 @@ internal sealed class SourceMonitor : IAsyncDisposable
             Grants = new Grants(grants.Select(line => line[0])),
             Account = Grants.AccountOf(user),
             RetentionHours = await RetentionHoursAsync(session, stop).ConfigureAwait(false),
-            IsPlainText = SourceCheck.IsPlainText(session.Options.Host, session.IsEncrypted),
         };
     }
 

@@ -32,8 +32,6 @@ internal sealed class SqlSession : IDisposable
 
     public BinlogOptions Options { get; }
 
-    public bool IsEncrypted => _channel.IsEncrypted;
-
     /// <summary>As it was at the login.</summary>
     public ServerProfile Server { get; }
 

@@ -19,8 +19,6 @@ internal sealed class PacketChannel(Stream stream, TimeProvider clock) : IDispos
     /// <summary>Whether the login has agreed on MariaDB's COM_STMT_BULK_EXECUTE.</summary>
     public bool HasBulk { get; set; }
 
-    public bool IsEncrypted => _stream is System.Net.Security.SslStream;
-
     /// <summary>How long to wait for more bytes. The time between two reads of the caller does not count.</summary>
     public TimeSpan SilenceMax { get; set; } = Timeout.InfiniteTimeSpan;
 

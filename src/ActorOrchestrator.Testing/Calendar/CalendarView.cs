@@ -1,9 +1,9 @@
-using System.Globalization;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Schedules;
 using Google.Protobuf;
 
@@ -37,95 +37,100 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
     }
 
     /// <param name="group">The members of one orchestrator.</param>
-    /// <param name="stored">All keys of the group's range.</param>
-    public void Add(CalendarGroup group, IEnumerable<KeyValue> stored)
+    /// <param name="stored">At least all keys of the group's range.</param>
+    public void Add(CalendarGroup group, KeyMap stored)
     {
-        (JobKeys keys, CalendarMember[] members) = (group.Keys, group.Members);
-        var states = stored.Select(KeyState.Of).ToDictionary(state => state.Key);
-        ILookup<string, StoredMessage> inboxes = EntriesOf(keys.Inbox, states.Values);
-        foreach (KeyState state in states.Values)
+        RunnableJobs runnable = group.RunnableIn(stored);
+        if (runnable.Unclaimed is { } unclaimed)
         {
-            if (!keys.Specs.TryParse(state.Key, out string? path))
+            Awaited ??= $"a running member takes {unclaimed}";
+        }
+
+        foreach ((string path, CalendarMember owner) in runnable.Jobs)
+        {
+            AddJob(group.Keys, path, owner, stored);
+        }
+
+        foreach ((string kind, bool[] partitions) in runnable.Partitions)
+        {
+            AddEntities(runnable.EntitiesOf(kind), partitions, stored);
+        }
+    }
+
+    private static IEnumerable<KeyState> Below(KeyMap stored, string prefix) =>
+        stored.Below(ByteString.CopyFromUtf8(prefix));
+
+    /// <summary>In the order in which they are delivered.</summary>
+    private static StoredMessage[] CommandsIn(KeyMap stored, string inbox) =>
+    [
+        .. Below(stored, inbox + InboxKeys.Commands).OrderBy(state => state.CreateRevision)
+            .Select(state => EntryOf(inbox, state)),
+    ];
+
+    // Their keys begin with their times.
+    private static StoredMessage? FirstReminderIn(KeyMap stored, string folder) =>
+        Below(stored, folder + InboxKeys.Reminders).FirstOrDefault() is { } first ? EntryOf(folder, first) : null;
+
+    private static StoredMessage EntryOf(string folder, KeyState state) =>
+        new(state.Key.Bytes.ToStringUtf8()[folder.Length..], state.Value);
+
+    private void AddJob(JobKeys keys, string path, CalendarMember owner, KeyMap stored)
+    {
+        if (JobAddress.FromPath(path) is { Kind: ScheduleDefinition.Kind } schedule)
+        {
+            AddSchedule(schedule.Id, owner, stored.Find(keys.Checkpoint(path))?.Value);
+        }
+
+        // Later commands and reminders wait behind the first of their kind, also while that waits for its retry.
+        string inbox = keys.Inbox.Entry(path, "");
+        StoredMessage[] commands = CommandsIn(stored, inbox);
+        if (commands is [var first, ..])
+        {
+            AddEntry(path, first, first.NotBefore);
+        }
+
+        if (FirstReminderIn(stored, inbox) is { } reminder
+            && !Array.Exists(commands, command => command.Precedes(reminder)))
+        {
+            AddEntry(path, reminder, reminder.NotBefore);
+        }
+    }
+
+    /// <param name="runs">For each partition, whether a member can run it.</param>
+    private void AddEntities(EntityKeys keys, bool[] runs, KeyMap stored)
+    {
+        string kind = keys.Address.Kind;
+        HashSet<string> waiting = new(StringComparer.Ordinal);
+        foreach (StoredMessage command in CommandsIn(stored, keys.Entry("")))
+        {
+            if (command.Header is not { Entity: { } id } header || !runs[EntityHash.PartitionOf(id, runs.Length)])
             {
                 continue;
             }
 
-            var job = new StoredJob(
-                keys, path, state, states.GetValueOrDefault(keys.Claims.At(path).Key), ReportKey: null,
-                states.GetValueOrDefault(keys.Checkpoint(path))?.Value);
-            if (job.Spec is { ShouldRun: true } spec && members.Any(member => member.CanRun(path, spec)))
+            // Later commands wait behind the entity's first one, but expire on time.
+            if (waiting.Add(id))
             {
-                AddJob(job, members, inboxes[path]);
-                AddIfPartition(keys.Inbox, JobAddress.FromPath(path), states);
+                AddEntry($"{kind}/{id}", command, command.NotBefore);
+            }
+
+            if (header.Deadline is { } deadline)
+            {
+                AddEntry($"{kind}/{id}", command, deadline);
             }
         }
-    }
 
-    private static ILookup<string, StoredMessage> EntriesOf(InboxKeys keys, IEnumerable<KeyState> stored)
-    {
-        var entries =
-            from state in stored
-            where keys.All.Contains(state.Key)
-            orderby state.CreateRevision, state.Key
-            let entry = keys.Parse(state.Key.ToString())
-            where entry is not null
-            select (entry.Value.Path, Message: new StoredMessage(entry.Value.Name, state.Value));
-        return entries.ToLookup(entry => entry.Path, entry => entry.Message, StringComparer.Ordinal);
-    }
-
-    private void AddJob(StoredJob job, CalendarMember[] members, IEnumerable<StoredMessage> inbox)
-    {
-        string? holder = job.Claim?.Member;
-        if (Array.Find(members, member => member.Id.Equals(holder, StringComparison.Ordinal)) is not { } owner)
-        {
-            Awaited ??= $"a running member takes {job.Path}";
-            return;
-        }
-
-        if (JobAddress.FromPath(job.Path).Kind is ScheduleDefinition.Kind)
-        {
-            AddSchedule(JobAddress.FromPath(job.Path).Id, owner, job.Checkpoint);
-        }
-
-        // Later commands and reminders wait behind the first of their kind, also while that waits for its retry.
-        StoredMessage[] commands =
-            [.. inbox.Where(entry => entry.Name.StartsWith(InboxKeys.Commands, StringComparison.Ordinal))];
-        if (commands is [var first, ..])
-        {
-            AddEntry(job.Path, first, first.NotBefore);
-        }
-
-        if (inbox.Where(entry => entry.IsReminder).MinBy(entry => entry.Name, StringComparer.Ordinal) is { } reminder
-            && !Array.Exists(commands, command => command.Precedes(reminder)))
-        {
-            AddEntry(job.Path, reminder, reminder.NotBefore);
-        }
-    }
-
-    private void AddIfPartition(InboxKeys inbox, JobAddress job, Dictionary<EtcdKey, KeyState> stored)
-    {
-        var keys = new EntityKeys(inbox, job.Kind);
-        int partitions = EntityKeys.PartitionsOf(stored.GetValueOrDefault(EtcdKey.Of(keys.Layout))?.Value);
-        if (!int.TryParse(job.Id, CultureInfo.InvariantCulture, out int number) || number < 0 || number >= partitions)
+        if (!Below(stored, keys.AllReminders).Any())
         {
             return;
         }
 
-        IEnumerable<StoredMessage> firstCommands = Below(keys.Entry(""), InboxKeys.Commands)
-            .Where(command => command.Header?.Entity is { } id && EntityHash.PartitionOf(id, partitions) == number)
-            .DistinctBy(command => command.Header!.Entity, StringComparer.Ordinal);
-        foreach (StoredMessage entry in firstCommands.Concat(Below(keys.Reminder(number, ""), InboxKeys.Reminders)))
+        for (int partition = 0; partition < runs.Length; partition++)
         {
-            AddEntry($"{job.Kind}/{entry.Header?.Entity}", entry, entry.NotBefore);
-        }
-
-        IEnumerable<StoredMessage> Below(string folder, string group)
-        {
-            var prefix = ByteString.CopyFromUtf8(folder + group);
-            return from state in stored.Values
-                   where state.Key.Bytes.Span.StartsWith(prefix.Span)
-                   orderby state.CreateRevision, state.Key
-                   select new StoredMessage(state.Key.Bytes.ToStringUtf8()[folder.Length..], state.Value);
+            if (runs[partition] && FirstReminderIn(stored, keys.Reminder(partition, "")) is { } reminder)
+            {
+                AddEntry($"{kind}/{reminder.Header?.Entity}", reminder, reminder.NotBefore);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Hosting.Root;
@@ -66,6 +67,11 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
             Events = new EventHub { Tap = onEvent },
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
+        if (options.CallTransport is { } open)
+        {
+            Setting.Entities.Remote = new RemoteCalls(Setting, open);
+        }
+
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
         _sender = new MessageSender(
             Setting, send => _root.Tell(send, this), JobClient.InboxesOf, CancellationToken.None);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Testing.Calendar;
 
 namespace ActorOrchestrator.Testing.Clusters;
@@ -57,7 +58,7 @@ public sealed partial class TestCluster
             {
                 var all = new RangeRequest { Key = group.Range.Key, RangeEnd = group.Range.End };
                 view.AddStarting(group);
-                view.Add(group, Etcd.Kernel.Store.Range(all).Kvs);
+                view.Add(group, KeyMap.FromOrdered([.. Etcd.Kernel.Store.Range(all).Kvs.Select(KeyState.Of)]));
             }
 
             return view;

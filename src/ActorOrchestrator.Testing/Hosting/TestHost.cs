@@ -154,6 +154,9 @@ public sealed class TestHost
         options.Advanced.TakeoverDelay = TimeSpan.Zero;
         options.FindsCrashingJobs = false;
 
+        // A test opens no port, and must be able to cut a host off. Calls between hosts are stored.
+        options.CallTransport = null;
+
         // The exit code of the process belongs to the tests.
         options.Advanced.StopHostOnFailure = false;
         orchestrator.SharesProcess = true;

@@ -5,6 +5,7 @@ using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Testing.Calendar;
 using ActorOrchestrator.Testing.Hosting;
@@ -287,13 +288,16 @@ public sealed class TestHosts : IAsyncDisposable
         CalendarGroup[] groups =
             CalendarGroup.Of(Connected.SelectMany(host => host.Orchestrators).Select(one => one.Setting));
         DateTimeOffset end = _clock.GetUtcNow() + by;
-        while (await UntilQuietAsync(groups, end).ConfigureAwait(false) is { IsAtEnd: false } view)
+        var store = new StoreCopy(Etcd);
+        await using ConfiguredAsyncDisposable watching = store.ConfigureAwait(false);
+        while (await UntilQuietAsync(groups, store, end).ConfigureAwait(false) is { IsAtEnd: false } view)
         {
             _clock.JumpTo(view.Next);
             foreach (CalendarGroup group in groups)
             {
                 // A host does this on a timer, which does not notice the jump.
-                await new IdExpiryClient(new EtcdCommitStore(Etcd), group.Keys.Inbox)
+                var entities = new EntityInboxKeys(group.Keys.Inbox.Root);
+                await new IdExpiryClient(new EtcdCommitStore(Etcd), group.Keys.Inbox, entities)
                     .ExpireAsync(view.Next, long.MaxValue, CancellationToken.None).ConfigureAwait(false);
             }
 
@@ -355,21 +359,18 @@ public sealed class TestHosts : IAsyncDisposable
         }
     }
 
-    private async Task<CalendarView> UntilQuietAsync(CalendarGroup[] groups, DateTimeOffset end)
+    private async Task<CalendarView> UntilQuietAsync(CalendarGroup[] groups, StoreCopy store, DateTimeOffset end)
     {
         CalendarView? view = null;
-        await PollAsync(IsQuietAsync, () => view?.Awaited ?? "etcd answers").ConfigureAwait(false);
+        await PollAsync(IsQuietAsync, () => view?.Awaited ?? "etcd answers", () => store.Changed).ConfigureAwait(false);
         return view!;
 
         async Task<bool> IsQuietAsync()
         {
             var seen = new CalendarView(_clock.GetUtcNow(), end);
-            foreach (CalendarGroup group in groups)
-            {
-                seen.AddStarting(group);
-                seen.Add(group, (await Etcd.Kv.GetAsync(group.Range).ConfigureAwait(false)).Kvs);
-            }
-
+            Array.ForEach(groups, seen.AddStarting);
+            KeyMap keys = await store.ReadAsync().ConfigureAwait(false);
+            Array.ForEach(groups, group => seen.Add(group, keys));
             view = seen;
             return seen.Awaited is null;
         }
@@ -416,7 +417,8 @@ public sealed class TestHosts : IAsyncDisposable
             $"Several kinds have a job {id}. Name one: WhereIsAsync(\"{id}\", \"{found[0].Kind}\").");
     }
 
-    private async Task PollAsync(Func<Task<bool>> holds, Func<string> what)
+    /// <param name="changed">Ends a pause early.</param>
+    private async Task PollAsync(Func<Task<bool>> holds, Func<string> what, Func<Task>? changed = null)
     {
         long began = MemoryEtcd.Clock.GetTimestamp();
         while (true)
@@ -433,7 +435,8 @@ public sealed class TestHosts : IAsyncDisposable
                 throw Late(what());
             }
 
-            await Task.Delay(PollInterval, MemoryEtcd.Clock).ConfigureAwait(false);
+            var pause = Task.Delay(PollInterval, MemoryEtcd.Clock);
+            await Task.WhenAny(pause, changed?.Invoke() ?? pause).ConfigureAwait(false);
         }
     }
 

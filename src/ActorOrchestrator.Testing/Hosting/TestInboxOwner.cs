@@ -36,7 +36,7 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
         _store.Apply(TxnParts.Put(FenceKey, ByteString.Empty, lease: 0));
         Token = _store.Revision;
         _context = new InboxContext(loop, _store, this, alarms: null);
-        _sender = new EnqueueClient(_store, this, job.Time, loop.Setting.Options, loop.Setting.Continuations);
+        _sender = EnqueueClient.ForJobs(_store, this, job.Time, loop.Setting.Options, loop.Setting.Continuations);
         Messages = new TestJobMessages(_context, activation.Kind);
         DeliverTo(activation);
     }
@@ -120,7 +120,7 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
         }
 
         _inbox.Advance();
-        if (_inbox.Commit is { IsReady: true } commit)
+        if (_inbox.Commit is { Fenced.IsReady: true } commit)
         {
             _inbox.OnCommitAnswered(_store.Apply(_inbox.BuildCommit(new TxnBatch(), _store.Revision)));
             if (_inbox.Commit is null)
@@ -159,6 +159,8 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
 
     // Every job exists, because the test has only this one.
     public EtcdKey ReceiverKey(JobAddress address) => FenceKey;
+
+    public EtcdKey ClaimKey(JobAddress address) => FenceKey;
 
     public bool IsBeingDeleted(KeyState receiver) => false;
 

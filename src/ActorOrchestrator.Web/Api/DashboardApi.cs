@@ -21,7 +21,7 @@ internal static class DashboardApi
     public static void Map(RouteGroupBuilder all, WebOptions options)
     {
         // The host's own OpenAPI document is not ours, and would describe these routes with its JSON options.
-        all.ExcludeFromDescription().AddEndpointFilter(Access.RefuseStrangersAsync);
+        all.ExcludeFromDescription().AddEndpointFilter(Callers.RefuseStrangersAsync);
         RouteGroupBuilder api = all.MapGroup(Root);
         api.AddEndpointFilter((context, next) => AnswerAsync(context, next, options));
         if (options.Root is null)

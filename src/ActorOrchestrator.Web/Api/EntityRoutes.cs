@@ -52,9 +52,8 @@ internal static class EntityRoutes
         }
 
         EntityStoreClient entities = await FindAsync(call, kind);
-        (ImmutableArray<string> ids, long remaining) =
-            await entities.ListPageAsync(limit ?? DefaultPageSize, after, call.Aborted());
-        return new EntityPage(ids, remaining);
+        ImmutableArray<string> ids = await entities.ListPageAsync(limit ?? DefaultPageSize, after, call.Aborted());
+        return new EntityPage(ids, await entities.CountAsync(after, call.Aborted()));
     }
 
     private static async Task<EntityDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)

@@ -8,7 +8,8 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
-/// <summary>The health of the process: one word, or on request each check with its reason.</summary>
+/// <summary>The health of the process: one word, or on request each check. A reason can name an entity or a table, so
+/// only a known caller gets it.</summary>
 internal static class HealthRoutes
 {
     /// <param name="app">Where they are added.</param>
@@ -39,10 +40,18 @@ internal static class HealthRoutes
         var options = new HealthCheckOptions { Predicate = check => tag is null || check.Tags.Contains(tag) };
         Func<HttpContext, HealthReport, Task> writeWord = options.ResponseWriter;
         options.ResponseWriter = (http, report) =>
-            IsJson(http.Request) ? WriteJsonAsync(http, NodeHealth.Of(report))
-            : http.Request.Query.ContainsKey("verbose") ? WriteTableAsync(http, NodeHealth.Of(report), tableOf)
+            IsJson(http.Request) ? WriteJsonAsync(http, HealthOf(http, report))
+            : http.Request.Query.ContainsKey("verbose") ? WriteTableAsync(http, HealthOf(http, report), tableOf)
             : writeWord(http, report);
-        app.MapHealthChecks(path, options);
+        app.MapHealthChecks(path, options).WithMetadata(new PageRoutes.HasNoData());
+    }
+
+    private static NodeHealth HealthOf(HttpContext http, HealthReport report)
+    {
+        var health = NodeHealth.Of(report);
+        return Callers.Of(http).Knows(http)
+            ? health
+            : health with { Checks = [.. health.Checks.Select(check => check with { Reason = null })] };
     }
 
     /// <summary>A client that accepts both equally gets text, as it always has.</summary>

@@ -53,7 +53,7 @@ internal static class PageRoutes
         return bytes;
     }
 
-    /// <summary>Marks routes that a browser loads before it can show a token.</summary>
+    /// <summary>Marks routes that need no token: health, and what a browser loads before it can show one.</summary>
     internal sealed record HasNoData;
 
     private sealed class PageFile(string type, byte[] plain) : IResult

@@ -71,5 +71,11 @@ public sealed class WebOptions
     /// </summary>
     internal bool ObeysPrograms { get; set; }
 
+    /// <summary>Whether the token may travel to a member in plaintext beyond loopback: <c>ao --insecure</c>.</summary>
+    internal bool Insecure { get; set; }
+
+    /// <summary>Further CAs of the members: <c>ao --cacert</c>.</summary>
+    internal string? CaFile { get; set; }
+
     internal ImmutableArray<IWebModule> Modules { get; init; } = [];
 }

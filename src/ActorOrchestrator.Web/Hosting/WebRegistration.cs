@@ -60,6 +60,11 @@ internal sealed record WebRegistration(string Package)
         }
 
         WebOptions options = services.GetRequiredService<WebOptions>();
+        if (services.GetRequiredService<Callers>().Secret is { IsShared: true } secret)
+        {
+            _ = secret.Read(); // A wrong path stops the start, and not the first request.
+        }
+
         string prefix = $"/{path.Trim('/')}".TrimEnd('/');
         services.GetRequiredService<MemberClient>().Path = options.MemberPath?.TrimEnd('/') ?? prefix;
         RouteGroupBuilder all = endpoints.MapGroup(prefix);
@@ -78,15 +83,20 @@ internal sealed record WebRegistration(string Package)
     {
         _ = OrchestratorDirectory.Of(services);
 
-        // Members are reached directly, and only at the address that they publish. The polling is not worth a log line.
+        services.AddSingleton(provider => new Callers(HostSecrets.ClusterSecretOf(provider)));
+
+        // The polling is not worth a log line.
         services.AddHttpClient(WebOptions.HttpClientName, http =>
                 (http.MaxResponseContentBufferSize, http.Timeout) = (Limits.AnswerBytes, Timeout.InfiniteTimeSpan))
-            .ConfigurePrimaryHttpMessageHandler(() =>
-                new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false })
+            .ConfigurePrimaryHttpMessageHandler(provider =>
+                MemberTrust.CreateHandler(provider.GetRequiredService<Callers>().Secret, OptionsOf(provider).CaFile))
             .RemoveAllLoggers();
         services.AddSingleton(provider => new MemberClient(
             () => provider.GetRequiredService<IHttpClientFactory>().CreateClient(WebOptions.HttpClientName),
-            DashboardDefaults.ClockOf(provider)));
+            provider.GetRequiredService<Callers>().Secret, DashboardDefaults.ClockOf(provider))
+        {
+            Insecure = OptionsOf(provider).Insecure,
+        });
         services.AddSingleton(provider => Subjects.OwnOf(provider, OptionsOf(provider)));
         services.AddSingleton(provider =>
             new ClusterObserver(DashboardDefaults.ClockOf(provider), OptionsOf(provider).AlwaysPoll));

@@ -11,7 +11,7 @@ const installed = 'node_modules/.installed-lock.json'
 const lockAgeMax = 10 * 60 * 1000
 
 const mode = process.argv[2]
-const [major, minor] = process.versions.node.split('.').map(Number)
+const [major] = process.versions.node.split('.').map(Number)
 const run = (command) => spawnSync(command, { shell: true, encoding: 'utf8' })
 
 function withoutPage(why) {
@@ -21,8 +21,8 @@ function withoutPage(why) {
 }
 
 function build() {
-  if (major * 100 + minor < 2019) {
-    return withoutPage(`Node.js is ${process.versions.node}; it needs 20.19 or later.`)
+  if (major < 26) {
+    return withoutPage(`Node.js is ${process.versions.node}; it needs 26 or later.`)
   }
   if (!existsSync(installed) || !readFileSync(installed).equals(readFileSync('package-lock.json'))) {
     const npm = run(

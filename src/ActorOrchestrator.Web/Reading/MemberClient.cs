@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Security.Authentication;
 using System.Text.Json;
@@ -11,18 +13,20 @@ namespace ActorOrchestrator.Dashboard.Reading;
 
 /// <summary>Calls the API of members, for dashboards and for <c>ao</c>. Thread-safe.</summary>
 /// <param name="connect">Makes a client for one call.</param>
+/// <param name="secret">Its token is shown to a member that asks for it.</param>
 /// <param name="time">The clock.</param>
-internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
+internal sealed class MemberClient(Func<HttpClient> connect, ClusterSecret secret, TimeProvider time)
 {
     public const string SilentCode = "AO-API-9505";
-
-    /// <summary>The root of the member that a request is for, whose token a handler may show.</summary>
-    public static readonly HttpRequestOptionsKey<string> RootOfRequest = new("ActorOrchestrator.Root");
 
     /// <summary>Where <c>ao node</c> has its routes, and where applications have them by default.</summary>
     private static readonly ImmutableArray<string> UsualPaths = ["", "/ao"];
 
     private readonly ConcurrentDictionary<string, string> _pathAt = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _wantsToken = new(StringComparer.Ordinal);
+
+    /// <summary>Whether the token may travel in plaintext beyond loopback.</summary>
+    public bool Insecure { get; init; }
 
     /// <summary>Where the members have mapped the dashboard, which is tried first; empty for the root.</summary>
     public string Path { get; set; } = "";
@@ -76,6 +80,7 @@ internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
         if (_pathAt.Count > 2 * Limits.Members)
         {
             _pathAt.Clear(); // Free ports make a new address at each restart.
+            _wantsToken.Clear();
         }
 
         _pathAt[member.Address] = path;
@@ -97,12 +102,9 @@ internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
         using var deadline = new CancellationTokenSource(wait, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);
         using HttpClient http = connect();
-        using var request = new HttpRequestMessage(method, uri);
-        request.Options.Set(RootOfRequest, member.Root);
-        Addressee.Name(request, member.Member, member.Incarnation);
         try
         {
-            using HttpResponseMessage response = await http.SendAsync(request, either.Token);
+            using HttpResponseMessage response = await SendSignedInAsync(http, member, method, uri, either.Token);
             return response.IsSuccessStatusCode
                 ? Checked(member, await response.Content.ReadFromJsonAsync(contract, either.Token), uri)
                 : throw await RefusalAsync(response, uri, either.Token);
@@ -117,7 +119,7 @@ internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
         }
         catch (HttpRequestException failure) when (failure.InnerException is AuthenticationException untrusted)
         {
-            throw Silent($"{untrusted.Message.TrimEnd('.')}. For a private authority, `ao` has --cacert");
+            throw Silent($"{untrusted.Message.TrimEnd('.')}. For a private CA, `ao` has --cacert");
         }
         catch (Exception failure)
             when (failure is not (ApiException or InvalidDataException or OperationCanceledException or EtcdException))
@@ -126,6 +128,42 @@ internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
             throw Silent(failure.Message.TrimEnd('.'));
         }
     }
+
+    // A member whose host has its own authorization gets the credentials of the named client, and never the token.
+    private async Task<HttpResponseMessage> SendSignedInAsync(
+        HttpClient http, ClusterMember member, HttpMethod method, Uri uri, CancellationToken stop)
+    {
+        if (!_wantsToken.ContainsKey(member.Address))
+        {
+            HttpResponseMessage response = await SendOnceAsync(token: null);
+            if (response.StatusCode is not HttpStatusCode.Unauthorized || !await AsksForTokenAsync(response, stop))
+            {
+                return response;
+            }
+
+            response.Dispose();
+        }
+
+        if (uri.Scheme is "http" && !Insecure && !LoopbackHosts.Contains(uri.IdnHost))
+        {
+            throw Silent("it needs the token, which would travel in plaintext. Use https, or `ao --insecure`");
+        }
+
+        _wantsToken[member.Address] = true;
+        return await SendOnceAsync(secret.Read().Token);
+
+        async Task<HttpResponseMessage> SendOnceAsync(string? token)
+        {
+            using var request = new HttpRequestMessage(method, uri);
+            request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+            Addressee.Name(request, member.Member, member.Incarnation);
+            return await http.SendAsync(request, stop);
+        }
+    }
+
+    // The body is buffered, and reading it as text leaves it readable.
+    private static async Task<bool> AsksForTokenAsync(HttpResponseMessage response, CancellationToken stop) =>
+        (await response.Content.ReadAsStringAsync(stop)).Contains(Callers.RefusalCode, StringComparison.Ordinal);
 
     // Members of 0.2.0 answer whoever is meant, and so does a load balancer. Each command reads the status first.
     private static T Checked<T>(ClusterMember member, T? answer, Uri uri) => answer switch

@@ -56,7 +56,9 @@ internal sealed class EventStream(EventLog log, long after, Action? pulse = null
         response.ContentType = MediaType;
         response.Headers["X-Accel-Buffering"] = "no"; // nginx holds answers back unless it is told.
         http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
-        while (true)
+
+        // Checked before every write. A caller that connects again is then asked to sign in.
+        while (Api.Callers.Of(http).StillKnows(http, time.GetUtcNow()))
         {
             (ImmutableArray<NodeEvent> events, Task more) = log.After(last);
             if (last > 0 && events is [{ Id: var first }, ..] && first != last + 1)

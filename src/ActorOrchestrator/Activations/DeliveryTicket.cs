@@ -37,6 +37,12 @@ internal sealed class DeliveryTicket
 
     public string? LastError { get; init; }
 
+    /// <summary>Called only if its handler sends an id.</summary>
+    public Func<IdHold>? MakeHold { get; init; }
+
+    /// <inheritdoc cref="IRetriedWork.Hold"/>
+    public IdHold? Hold => IsPending ? MakeHold?.Invoke() : null;
+
     /// <summary>The instance that may acknowledge it.</summary>
     public IJob? Owner { get; set; }
 

@@ -147,7 +147,11 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
     private void Note(Exception fault, int restarts)
     {
         string error = TextOf(fault);
-        loop.Telemetry.Failed("AO-JOB-0311", address, fault);
+        if (loop.Setting.FailureLines.MayLog(address.Kind, "AO-JOB-0311", fault))
+        {
+            loop.Telemetry.Failed("AO-JOB-0311", address, fault);
+        }
+
         DateTimeOffset now = loop.Setting.Time.GetUtcNow();
         Summary = Summary with
         {

@@ -24,12 +24,8 @@ public sealed class JobChanges
 
     internal IDelivery? Acknowledged { get; private set; }
 
-    /// <summary>Further puts and deletes: the outbox of a schedule, or the entities of a partition.</summary>
+    /// <summary>Further puts and deletes: the outbox of a schedule.</summary>
     internal ImmutableArray<RequestOp> Writes { get; init; } = [];
-
-    /// <summary>Whether others may remove what <see cref="Writes"/> puts, so that a request which is repeated after a
-    /// lost answer must not put it again.</summary>
-    internal bool AppliesOnce { get; init; }
 
     internal IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _commands ?? [];
 

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Hosting;
 namespace ActorOrchestrator.Activations;
 
 /// <summary>One run of a job: what users' code and the host share. Thread-safe.</summary>
-internal sealed class JobInstance : IUntypedJob
+internal sealed class JobInstance : IUntypedJob, IRetriedWork
 {
     private readonly Lock _lock = new();
     private readonly OrchestratorSetting _setting;
@@ -66,6 +66,10 @@ internal sealed class JobInstance : IUntypedJob
     public JobAddress Address { get; }
 
     public OrchestratorSetting Setting => _setting;
+
+    public IActivationOwner Owner => _owner;
+
+    public IdHold? Hold => (_received as ITicketed)?.Ticket.Hold;
 
     public SaveQueue Saves { get; }
 
@@ -238,6 +242,7 @@ internal sealed class JobInstance : IUntypedJob
     public async Task RunAsync(JobKind kind, Action<Exception?> onEnded)
     {
         await _setting.LeaveLoop();
+        RetriedWork.Current = this;
         Exception? fault = await CatchAsync(() => kind.Method!(kind.Bind(this))).ConfigureAwait(false);
         bool isInterrupted = fault is OperationCanceledException
             || (fault is null && kind.Options.Lifetime is JobLifetime.Continuous);

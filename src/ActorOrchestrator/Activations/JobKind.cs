@@ -28,15 +28,19 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
     /// <summary>If its jobs are partitions, the <c>EntityOptions</c> of their entities.</summary>
     public object? Entities { get; init; }
 
-    /// <summary>What is wrong with those options.</summary>
+    /// <summary>The inbox that all receivers of the kind share; null if each has its own.</summary>
+    public JobAddress? SharedInbox { get; init; }
+
+    /// <summary>What is wrong with the options of <see cref="Entities"/>.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
+
+    /// <summary>Says why a command of this type is not for these entities; null if it may be.</summary>
+    public Func<Type, string?>? FindMisfit { get; init; }
 
     public bool IsActor => Actor is not null || Props is not null;
 
     /// <summary>Whether this process only puts the jobs and sends them messages.</summary>
     public bool IsClient => !IsActor && Method is null;
-
-    public bool IsPartition(JobAddress job) => Entities is not null && Name.Equals(job.Kind, StringComparison.Ordinal);
 }
 
 /// <summary>An instance with its value and checkpoint as bytes.</summary>

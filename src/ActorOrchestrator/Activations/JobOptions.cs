@@ -98,14 +98,21 @@ public class JobOptions
     public TimeSpan AcknowledgeTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>For how long after a command was stored its id is at least remembered, and a repetition is ignored. The
-    /// value of the sending process counts.</summary>
+    /// value of the sending process counts. An id from a handler, a schedule or a feed also outlasts their retries.
+    /// </summary>
     /// <value>The default is 10 minutes; 1 second to 30 days.</value>
-    public TimeSpan DuplicateWindow { get; set; } = TimeSpan.FromMinutes(10);
+    public TimeSpan DuplicateWindow
+    {
+        get => ExplicitDuplicateWindow ?? TimeSpan.FromMinutes(10);
+        set => ExplicitDuplicateWindow = value;
+    }
 
     /// <summary>How many commands, reminders and dead letters one job may have. One above 1 KiB counts as 4, 16 or 64.
     /// The saves of jobs may fill twice as much. The value of the sending process counts.</summary>
     /// <value>The default is 10,000. At least 1.</value>
     public int InboxLimit { get; set; } = 10_000;
+
+    internal TimeSpan? ExplicitDuplicateWindow { get; private set; }
 
     /// <summary>Explicit settings were chosen for a backoff of up to a minute, and keep their duration.</summary>
     internal TimeSpan MaxRedeliveryDelay

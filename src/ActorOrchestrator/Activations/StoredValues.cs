@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Activations;
 internal static class StoredValues
 {
     // With 100 saves in a transaction, several of the largest still fit into etcd's request.
-    private const int MaxCheckpointBytes = 256 * 1024;
+    public const int MaxCheckpointBytes = 256 * 1024;
 
     // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
     public static T Read<T>(ICodec<T> codec, ByteString bytes, string what)

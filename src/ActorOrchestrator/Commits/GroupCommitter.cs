@@ -42,6 +42,24 @@ internal sealed class GroupCommitter<TPart>(Func<List<TPart>, Task> commit)
         return null;
     }
 
+    /// <summary>Adds parts so that they share a request. <see cref="CheckRoom"/> does not apply.</summary>
+    public void AddRange(List<TPart> parts)
+    {
+        bool wasSending;
+        lock (_lock)
+        {
+            parts.ForEach(part => _waiting.AddLast(part));
+            _waitingBytes += parts.Sum(part => part.PayloadBytes);
+            wasSending = _isSending;
+            _isSending = true;
+        }
+
+        if (!wasSending)
+        {
+            _ = SendAllAsync();
+        }
+    }
+
     private async Task SendAllAsync()
     {
         while (TakeGroup() is { Count: > 0 } group)
@@ -74,7 +92,7 @@ internal sealed class GroupCommitter<TPart>(Func<List<TPart>, Task> commit)
             {
                 if (!next.Cancel.IsCancellationRequested)
                 {
-                    if (!TxnBatch.HasRoomAfter(group.Count, bytes) || !keys.Add(next.ContestedKey))
+                    if (!TxnBatch.HasRoomAfter(group.Count, bytes) || (next.ContestedKey is { } key && !keys.Add(key)))
                     {
                         break;
                     }
@@ -124,8 +142,8 @@ internal sealed class GroupCommitter<TPart>(Func<List<TPart>, Task> commit)
 internal interface IGroupPart
 {
     /// <summary>Parts with the same key never share a request: etcd refuses one that writes a key twice, and checks all
-    /// guards before it applies any part.</summary>
-    string ContestedKey { get; }
+    /// guards before it applies any part. Null for a part that can share a request with any other.</summary>
+    string? ContestedKey { get; }
 
     int PayloadBytes { get; }
 

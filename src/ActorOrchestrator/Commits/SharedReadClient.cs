@@ -12,26 +12,38 @@ internal sealed class SharedReadClient(IEtcdClient etcd, TaskCreationOptions con
 
     /// <returns>Null if the key does not exist.</returns>
     /// <exception cref="EtcdException">Its request has failed, or the one that it waited for.</exception>
-    public Task<KeyValue?> GetAsync(string key)
+    public async Task<KeyValue?> GetAsync(string key) =>
+        (await ReadAsync(key).ConfigureAwait(false)).Kvs.FirstOrDefault();
+
+    /// <summary>The same, with the revision of the read in the header.</summary>
+    public Task<RangeResponse> ReadAsync(string key)
     {
-        var done = new TaskCompletionSource<KeyValue?>(continuations);
+        var done = new TaskCompletionSource<RangeResponse>(continuations);
         _committer.Add(new Part(key, done));
         return done.Task;
     }
 
     private static async Task ReadAsync(EtcdCommitStore store, List<Part> parts)
     {
-        var request = new TxnRequest { Success = { parts.Select(part => Op.Get(part.ContestedKey)) } };
+        IGrouping<string, Part>[] keys = [.. parts.GroupBy(part => part.Key, StringComparer.Ordinal)];
+        var request = new TxnRequest { Success = { keys.Select(same => Op.Get(same.Key)) } };
         TxnResponse answer = await store.TxnAsync(request).ConfigureAwait(false);
-        for (int i = 0; i < parts.Count; i++)
+        for (int i = 0; i < keys.Length; i++)
         {
-            parts[i].Done.SetResult(answer.Responses[i].ResponseRange.Kvs.FirstOrDefault());
+            RangeResponse found = answer.Responses[i].ResponseRange;
+            found.Header = answer.Header;
+            foreach (Part part in keys[i])
+            {
+                part.Done.SetResult(found);
+            }
         }
     }
 
-    private sealed record Part(string ContestedKey, TaskCompletionSource<KeyValue?> Done) : IGroupPart
+    private sealed record Part(string Key, TaskCompletionSource<RangeResponse> Done) : IGroupPart
     {
-        public int RequestBytes => 3 * ContestedKey.Length;
+        public string? ContestedKey => null;
+
+        public int RequestBytes => 3 * Key.Length;
 
         public int PayloadBytes => 0;
 

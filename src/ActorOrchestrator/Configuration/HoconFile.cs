@@ -57,7 +57,7 @@ internal static class HoconFile
 
     // Read when asked for: a substitution can make a section that contains itself.
     private static IEnumerable<OptionNode> Nodes(HoconValue? section, OptionSource source) =>
-        from item in section?.GetObject()?.Items ?? []
+        from item in section?.GetObject()?.Items ?? [with(StringComparer.Ordinal)]
         select new OptionNode(
             item.Key, RequireNoCycle(item.Value).GetString(), source,
             item.Value.IsArray() ? [new OptionNode("0", null, source, [])] : Nodes(item.Value, source));

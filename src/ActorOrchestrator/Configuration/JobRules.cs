@@ -39,7 +39,7 @@ internal static class JobRules
         IEnumerable<string> twice =
         [
             .. OptionRules.Twice(options.Jobs.Select(kind => kind.Name))
-                .Select(same => $"Several kinds of jobs or singleton actors are called {same}. Rename all but one."),
+                .Select(same => $"Several entities, jobs or singleton actors are called {same}. Rename all but one."),
             .. OptionRules.Twice(singletons.Select(kind => kind.Actor!.FullName!))
                 .Select(same => $"{same} is added twice as a singleton. Its proxy could lead only to one."),
             .. OptionRules.Twice(options.Messages.Select(message => message.Name))

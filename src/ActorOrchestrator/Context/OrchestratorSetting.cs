@@ -4,6 +4,7 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
@@ -49,12 +50,19 @@ internal sealed record OrchestratorSetting
     /// <summary>Where entities start their actors. Null in a simulation, which does not know Akka.</summary>
     public object? ActorSystem { get; init; }
 
-    /// <summary>Stores a durable command for an actor that has no client; null in a simulation.</summary>
-    public Func<Envelope, JobKind, Task>? EnqueueAsync { get; init; }
+    /// <summary>Fires when the actor system has ended.</summary>
+    public CancellationToken Ended { get; init; }
+
+    /// <summary>Made at its first use, which is after the last copy of this record.</summary>
+    public EntityRuntime Entities =>
+        field ?? LazyInitializer.EnsureInitialized(ref field!, () => new EntityRuntime(this));
 
     /// <summary>For the states and the replies of entities.</summary>
     public SharedReadClient Reads =>
         field ?? LazyInitializer.EnsureInitialized(ref field!, () => new SharedReadClient(Etcd, Continuations));
+
+    public FailureLines FailureLines =>
+        field ?? LazyInitializer.EnsureInitialized(ref field!, () => new FailureLines(Telemetry.Jobs, Time));
 
     public required IEtcdClient Etcd { get; init; }
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations.Actors;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
@@ -31,9 +32,15 @@ internal sealed class ActorInstance<TState> : IEntityInstance
         _guest.WhenEnded(() => _ = DisposeScopeAsync());
     }
 
-    public Task<TurnResult> HandleAsync(Turn turn)
+    public Task<TurnResult> HandleAsync(Turn turn) => DeliverAsync(new TurnRequest(turn));
+
+    /// <returns>Fails with what the constructor has thrown.</returns>
+    public Task StartedAsync() => DeliverAsync(new TurnRequest(turn: null));
+
+    public void Stop() => _guest.StopAfterHandler();
+
+    private Task<TurnResult> DeliverAsync(TurnRequest request)
     {
-        var request = new TurnRequest(turn);
         lock (_lock)
         {
             _request = request;
@@ -45,10 +52,20 @@ internal sealed class ActorInstance<TState> : IEntityInstance
             _guest.Deliver(request);
         }
 
-        return request.Done.Task;
+        return ForgetAfterAsync(request);
     }
 
-    public void Stop() => _guest.StopAfterHandler();
+    // An idle entity would otherwise keep its last command, and the state before it.
+    private async Task<TurnResult> ForgetAfterAsync(TurnRequest request)
+    {
+        TurnResult result = await request.Done.Task.ConfigureAwait(false);
+        lock (_lock)
+        {
+            _request = null;
+        }
+
+        return result;
+    }
 
     private void OnEnded(Exception? cause)
     {
@@ -103,14 +120,21 @@ internal sealed class ActorInstance<TState> : IEntityInstance
         }
     }
 
-    private void Report(Exception fault) =>
-        _behavior.Setting.Telemetry.Jobs.Failed("AO-JOB-0311", JobAddress.Of(_behavior.Kind, _behavior.Id), fault);
+    private void Report(Exception fault)
+    {
+        OrchestratorSetting setting = _behavior.Setting;
+        if (!_behavior.IsOnlyChecked && setting.FailureLines.MayLog(_behavior.Kind, "AO-JOB-0311", fault))
+        {
+            setting.Telemetry.Jobs.Failed("AO-JOB-0311", JobAddress.Of(_behavior.Kind, _behavior.Id), fault);
+        }
+    }
 }
 
 /// <summary>Asks the actor of an entity to run a turn.</summary>
-internal sealed class TurnRequest(Turn turn) : ILocalMessage
+/// <param name="turn">Null to learn only that the actor has started.</param>
+internal sealed class TurnRequest(Turn? turn) : ILocalMessage
 {
-    public Turn Turn => turn;
+    public Turn? Turn => turn;
 
     public TaskCompletionSource<TurnResult> Done { get; } = new();
 
@@ -121,7 +145,7 @@ internal sealed class TurnRequest(Turn turn) : ILocalMessage
         HasBegun = true;
         try
         {
-            Done.TrySetResult(await handle(turn).ConfigureAwait(false));
+            Done.TrySetResult(turn is null ? TurnResult.Handled : await handle(turn).ConfigureAwait(false));
         }
         catch (Exception fault)
         {

@@ -1,5 +1,5 @@
-using System.Numerics;
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -10,13 +10,11 @@ namespace ActorOrchestrator.Entities;
 /// <remarks>Each stored call lists the entities that wait for it, so the inboxes are the graph of who waits for whom.
 /// </remarks>
 /// <param name="callers">The chain of the call, which ends with the handler's entity.</param>
-internal sealed class CallCycleClient(
-    InboxClient inboxes, KeyPrefix root, OutgoingMessage call, IReadOnlyList<string> callers)
+internal sealed class CallCycleClient(OrchestratorSetting setting, OutgoingMessage call, IReadOnlyList<string> callers)
 {
     private const int MaxEntities = 32;
 
-    private readonly string _target = $"{root}{call.To.Kind}/{call.Entity}";
-    private uint _waits;
+    private readonly string _target = $"{setting.Root}{call.To.Kind}/{call.Entity}";
 
     /// <exception cref="JobException">The call's own chain has its target, or is too long.</exception>
     public void RequireOpenChain()
@@ -36,14 +34,14 @@ internal sealed class CallCycleClient(
     {
         try
         {
-            if (BitOperations.IsPow2(++_waits) && await IsDeadlockedAsync().ConfigureAwait(false))
+            if (await IsDeadlockedAsync().ConfigureAwait(false))
             {
                 await DiscardAsync().ConfigureAwait(false);
             }
         }
         catch (Exception failure) when (failure is EtcdException or JobException)
         {
-            _waits = 0; // The call itself is stored, and the next wait tries again.
+            // The call itself is stored, and the next wait tries again.
         }
     }
 
@@ -71,20 +69,23 @@ internal sealed class CallCycleClient(
         {
             string reason = $"It closes a cycle: {_target} waits for {callers[^1]}. Use Send, which does not wait.";
             Envelope order = EntityOrders.Of(call.To.Kind, call.Entity!, EntityOrders.Discard, $"{own.Key}\n{reason}");
-            await inboxes.EnqueueAsync(order, id: null, new JobOptions(), CancellationToken.None).ConfigureAwait(false);
+            OutgoingMessage message = setting.Encoder.Command(order, id: null, setting.Time.GetUtcNow(), span: null);
+            await setting.Entities.Store.SendAsync(message, new JobOptions(), revived: null, CancellationToken.None)
+                .ConfigureAwait(false);
         }
     }
 
     private async Task<IEnumerable<StoredMessage>> ReadCommandsAsync(string address)
     {
+        KeyPrefix root = setting.Root;
         if (!address.StartsWith(root.Text, StringComparison.Ordinal)
             || address[root.Text.Length..].Split('/', 2) is not [var kind, var id])
         {
             return []; // It belongs to another orchestrator.
         }
 
-        KeyRange range = new EntityKeys(inboxes.Keys, kind).Entries(InboxKeys.Commands, id);
-        RangeResponse read = await inboxes.Etcd.Kv.GetAsync(range).ConfigureAwait(false);
-        return read.Kvs.Select(entry => StoredMessage.Of(inboxes.Keys, entry));
+        KeyRange range = new EntityKeys(setting.Entities.Keys, kind).Entries(InboxKeys.Commands, id);
+        RangeResponse read = await setting.Etcd.Kv.GetAsync(range).ConfigureAwait(false);
+        return read.Kvs.Select(entry => StoredMessage.Of(setting.Entities.Keys, entry));
     }
 }

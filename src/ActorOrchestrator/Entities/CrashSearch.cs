@@ -13,13 +13,16 @@ internal sealed class CrashSearch
     // Nothing announces the end of a test.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
+    // A handler that has run for this long only waits for something, and must not keep the others waiting.
+    private static readonly TimeSpan ClearedAfter = TimeSpan.FromSeconds(3);
+
     private readonly PartitionContext _context;
     private readonly List<Entity> _waiting = [];
     private readonly ByteString? _markAtCrash;
     private readonly int _crashes;
     private ICrashSuspect? _suspect;
-    private HashSet<StoredMessage>? _inherited;
-    private StoredMessage? _marked;
+    private HashSet<EntityCommand>? _inherited;
+    private EntityCommand? _marked;
     private bool _isMarking;
 
     public CrashSearch(PartitionContext context)
@@ -30,12 +33,14 @@ internal sealed class CrashSearch
         _markAtCrash = _suspect is { HasFailedTest: true } ? context.Job.Checkpoint : null;
     }
 
-    public TimeSpan? NextPoll => _waiting.Count > 0 ? PollInterval : null;
+    public TimeSpan? NextPoll => _waiting.Count > 0 || IsSearching ? PollInterval : null;
+
+    public bool IsSearching => _suspect is not null;
 
     private bool IsTestedAlone => _suspect is { IsTestedAlone: true };
 
     /// <param name="commands">The first time, all that the previous owner has left.</param>
-    public void OnRead(IEnumerable<StoredMessage> commands) => _inherited ??= _suspect is null ? [] : [.. commands];
+    public void OnRead(IEnumerable<EntityCommand> commands) => _inherited ??= _suspect is null ? [] : [.. commands];
 
     public bool IsCause(StoredMessage command) => WasMarked(command, times: 2);
 
@@ -60,8 +65,7 @@ internal sealed class CrashSearch
             _inherited = [];
         }
 
-        while (_waiting is [var next, ..] && !_isMarking
-            && (!IsTestedAlone || table is { IsHandling: false, Uncommitted.Count: 0 }))
+        while (_waiting is [var next, ..] && !_isMarking && (!IsTestedAlone || IsQuiet(table)))
         {
             _waiting.RemoveAt(0);
             if (!IsTestedAlone)
@@ -87,13 +91,18 @@ internal sealed class CrashSearch
     private bool WasMarked(StoredMessage command, int times) =>
         _markAtCrash is not null && _markAtCrash == MarkOf(command, _crashes - 1, times);
 
-    private async Task<StoredMessage> MarkAsync(StoredMessage command)
+    private async Task<EntityCommand> MarkAsync(EntityCommand command)
     {
-        int times = WasMarked(command, times: 1) ? 2 : 1;
-        await _context.Job.SaveAsync(MarkOf(command, _crashes, times)).ConfigureAwait(false);
+        int times = WasMarked(command.Entry, times: 1) ? 2 : 1;
+        await _context.Job.SaveAsync(MarkOf(command.Entry, _crashes, times)).ConfigureAwait(false);
         return command;
     }
 
     private bool HasInheritedWork(Entity entity) => entity.Phase is not EntityPhase.Passive
-        && entity.Commands.First is { } first && _inherited!.Contains(first.Value);
+        && entity.Commands.First is { } first && _inherited!.Contains(first.Value) && !IsCleared(entity);
+
+    private bool IsQuiet(EntityTable table) =>
+        table.Uncommitted.Count == 0 && table.All.All(entity => entity.Turn is null || IsCleared(entity));
+
+    private bool IsCleared(Entity entity) => _context.Now - entity.Turn?.BeganAt >= ClearedAfter;
 }

@@ -1,4 +1,3 @@
-using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -12,11 +11,19 @@ internal sealed class DueReminders(PartitionContext context)
 {
     private const int RemindersPerRead = 40;
 
-    // etcd walks all keys of a range whatever its limit, so a read covers only the near future.
-    private static readonly TimeSpan Horizon = TimeSpan.FromHours(1);
+    // etcd walks all keys of a range whatever its limit, also those deleted since its last compaction. So a read begins
+    // at the earliest reminder, and looks only about as far ahead as the next one is expected. Only the partition writes
+    // its reminders, so one that has none need not look again.
+    private static readonly TimeSpan MinHorizon = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxHorizon = TimeSpan.FromDays(3_650);
 
     private readonly Queue<KeyValue> _due = new();
+    private readonly KeyPageClient _pages = new(context.Setting.Etcd);
+
+    // No reminder that is still to be read is earlier.
     private DateTimeOffset _readAt = DateTimeOffset.MinValue;
+    private TimeSpan _horizon = MaxHorizon;
+    private ByteString? _lastOfFullPage;
     private bool _isReading;
     private bool _hasReadFailing;
     private int _committing;
@@ -25,7 +32,14 @@ internal sealed class DueReminders(PartitionContext context)
     public DateTimeOffset? NextRead => _isReading || _due.Count > 0 ? null : _readAt;
 
     /// <summary>A reminder was committed. A read that is under way may have missed it.</summary>
-    public void ReadNoLaterThan(DateTimeOffset? time) => _readAt = time < _readAt ? time.Value : _readAt;
+    public void ReadNoLaterThan(DateTimeOffset? time)
+    {
+        if (time <= _readAt)
+        {
+            _readAt = time.Value;
+            _lastOfFullPage = null;
+        }
+    }
 
     public void ReadIfDue()
     {
@@ -42,23 +56,16 @@ internal sealed class DueReminders(PartitionContext context)
             return;
         }
 
-        _readAt = now + Horizon;
-        KeyRange due = context.Keys.Reminders(context.Number, DateTimeOffset.MinValue, now.AddTicks(1));
-        KeyRange next = context.Keys.Reminders(context.Number, now.AddTicks(1), _readAt);
-        var request = new TxnRequest
-        {
-            Success =
-            {
-                Op.Get(new RangeRequest { Key = due.Key, RangeEnd = due.End, Limit = RemindersPerRead }),
-                Op.Get(new RangeRequest { Key = next.Key, RangeEnd = next.End, Limit = 1, KeysOnly = true }),
-            },
-        };
-        var store = new EtcdCommitStore(context.Setting.Etcd);
-        context.Then(context.RetryAsync(() => store.TxnAsync(request).AsTask()), OnRead);
+        KeyRange due = context.Keys.Reminders(context.Number, _readAt, now.AddTicks(1));
+        KeyRange next = context.Keys.Reminders(context.Number, now.AddTicks(1), now + _horizon);
+        ByteString? after = _lastOfFullPage;
+        _readAt = now + _horizon;
+        _lastOfFullPage = null;
+        context.Then(context.RetryAsync(() => ReadAsync(due, after, next)), read => OnRead(read.Due, read.Next, now));
     }
 
     public void AddTo(PartitionBatch batch) =>
-        _committing = _due.TakeWhile(reminder => batch.TryAdd(MoveOf(reminder), commands: [])).Count();
+        _committing = _due.TakeWhile(reminder => batch.TryAdd(MoveOf(reminder))).Count();
 
     public void OnCommitted()
     {
@@ -89,24 +96,34 @@ internal sealed class DueReminders(PartitionContext context)
         failing.ForEach(_due.Enqueue);
     }
 
-    private void OnRead(TxnResponse answer)
+    private async Task<(List<KeyValue> Due, KeyValue? Next)> ReadAsync(KeyRange due, ByteString? after, KeyRange next)
+    {
+        CancellationToken lost = context.Job.Lost;
+        List<KeyValue> page = await _pages.ReadAsync(due, after, RemindersPerRead, false, lost).ConfigureAwait(false);
+        List<KeyValue> first = page.Count < RemindersPerRead
+            ? await _pages.ReadAsync(next, after: null, limit: 1, keysOnly: true, lost).ConfigureAwait(false)
+            : [];
+        return (page, first.FirstOrDefault());
+    }
+
+    private void OnRead(List<KeyValue> due, KeyValue? next, DateTimeOffset now)
     {
         _isReading = false;
-        RangeResponse due = answer.Responses[0].ResponseRange;
-        foreach (KeyValue reminder in due.Kvs)
+        due.ForEach(_due.Enqueue);
+        if (due.Count == RemindersPerRead)
         {
-            _due.Enqueue(reminder);
+            DateTimeOffset last = TimeOf(due[^1]);
+            _lastOfFullPage = last < _readAt ? due[^1].Key : null;
+            _readAt = last < _readAt ? last : _readAt;
+            return;
         }
 
-        if (due.More)
-        {
-            ReadNoLaterThan(DateTimeOffset.MinValue);
-        }
-        else if (answer.Responses[1].ResponseRange.Kvs is [var next])
-        {
-            ReadNoLaterThan(InboxKeys.TimeOf(context.Keys.ReminderOf(next).Name));
-        }
+        TimeSpan horizon = next is null ? _horizon * 8 : (TimeOf(next) - now) * 4;
+        _horizon = TimeSpan.FromTicks(Math.Clamp(horizon.Ticks, MinHorizon.Ticks, MaxHorizon.Ticks));
+        ReadNoLaterThan(next is null ? null : TimeOf(next));
     }
+
+    private DateTimeOffset TimeOf(KeyValue stored) => InboxKeys.TimeOf(context.Keys.ReminderOf(stored).Name);
 
     private Dictionary<string, ByteString?> MoveOf(KeyValue stored)
     {

@@ -8,29 +8,42 @@ internal sealed class Entity(string id)
 {
     public string Id => id;
 
-    public EntityPhase Phase
-    {
-        get;
-        set => field = IsAllowed(field, value)
-            ? value
-            : throw new InvalidOperationException($"An entity cannot go from {field} to {value}.");
-    }
+    public EntityPhase Phase { get; set => field = field.TransitionTo(value); }
 
     /// <summary>Those without a finished turn.</summary>
-    public LinkedList<StoredMessage> Commands { get; } = [];
+    public LinkedList<EntityCommand> Commands { get; } = [];
 
     /// <summary>The last command that has failed under this owner.</summary>
-    public StoredMessage? Failed { get; set; }
+    public EntityCommand? Failed { get; set; }
 
     /// <summary>Until when its first command waits; null if it need not.</summary>
     public DateTimeOffset? RetryAt =>
-        Commands.First?.Value is { } first ? Redelivery.RetryAt(first, hasFailedHere: first == Failed) : null;
+        Commands.First?.Value is { } first ? Redelivery.RetryAt(first.Entry, hasFailedHere: first == Failed) : null;
 
     /// <summary>Those that overtake the commands. They wait only until its turns are committed.</summary>
-    public Queue<StoredMessage> Orders { get; } = [];
+    public Queue<EntityCommand> Orders { get; } = [];
 
     /// <summary>How many of its commands are calls for which another entity's handler waits.</summary>
     public int NestedCalls { get; set; }
+
+    /// <summary>How many of its commands are deletions.</summary>
+    public int Deletions { get; set; }
+
+    /// <summary>How many of those are erasures.</summary>
+    public int Erasures { get; set; }
+
+    /// <summary>The commands whose deadlines have passed. Some may have been handled meanwhile.</summary>
+    public Queue<EntityCommand>? Overdue { get; set; }
+
+    /// <summary>The last command for whose turn the store had no room.</summary>
+    public EntityCommand? Held { get; set; }
+
+    public bool IsHeld => Held is not null && Held == Commands.First?.Value;
+
+    public bool IsReadingBodies { get; set; }
+
+    /// <summary>The memory that is counted for it while it is active.</summary>
+    public int Bytes { get; set; }
 
     /// <summary>Since it was loaded.</summary>
     public long Turns { get; set; }
@@ -38,13 +51,17 @@ internal sealed class Entity(string id)
     /// <summary>By the wall clock, so that a test's calendar passivates it too.</summary>
     public DateTimeOffset LastTurnAt { get; set; }
 
-    /// <summary>Of the commands that etcd still has.</summary>
+    /// <summary>Of the commands that are not committed as handled.</summary>
     public int Weight { get; set; }
 
     /// <summary>After its last turn, which may not be committed.</summary>
     public EntityRecord Record { get; set; } = EntityRecord.None;
 
-    public int UncommittedTurns { get; set; }
+    /// <summary>Those whose turns have ended, and are not committed.</summary>
+    public Queue<EntityCommand> Uncommitted { get; } = [];
+
+    /// <summary>How many of its commands are direct calls.</summary>
+    public int DirectCalls { get; set; }
 
     /// <summary>The result of any other turn is ignored.</summary>
     public Turn? Turn { get; set; }
@@ -56,26 +73,28 @@ internal sealed class Entity(string id)
 
     public void LeaveQueue() => Node.List?.Remove(Node);
 
-    public Turn TurnOf(StoredMessage entry, int inboxLimit) =>
-        new(id, entry, Record) { FollowsCommit = UncommittedTurns == 0, IsInboxFull = Weight >= inboxLimit };
+    public Turn TurnOf(EntityCommand command, int inboxLimit) =>
+        new(id, command, Record) { FollowsCommit = Uncommitted.Count == 0, IsInboxFull = Weight >= inboxLimit };
 
     /// <summary>Changes its waiting commands as an order says.</summary>
-    public TurnChanges Apply(StoredMessage order, TurnPlanner planner)
+    public TurnChanges Apply(EntityCommand order, TurnPlanner planner)
     {
         var turn = new Turn(id, order, Record);
-        if (order.Header!.Type is EntityOrders.RetryNow)
+        if (order.Entry.Header!.Type is EntityOrders.RetryNow)
         {
             if (Phase is not EntityPhase.Passive || Commands.First is not { } first)
             {
                 return planner.Answer(turn, hasChanged: false);
             }
 
-            first.Value = Redelivery.WithoutBackoff(first.Value) ?? first.Value;
+            first.Value.Entry = Redelivery.WithoutBackoff(first.Value.Entry) ?? first.Value.Entry;
             return planner.Answer(turn, hasChanged: true);
         }
 
-        string[] lines = EntityOrders.ArgumentOf(order).Split('\n', 2);
-        if (Commands.FirstOrDefault(one => one.Key.Equals(lines[0], StringComparison.Ordinal)) is not { } command)
+        string[] lines = EntityOrders.ArgumentOf(order.Entry).Split('\n', 2);
+        EntityCommand? command =
+            Commands.FirstOrDefault(one => one.Entry.Key.Equals(lines[0], StringComparison.Ordinal));
+        if (command is null)
         {
             return planner.Answer(turn, hasChanged: false);
         }
@@ -83,33 +102,4 @@ internal sealed class Entity(string id)
         Commands.Remove(command);
         return planner.Discard(turn, command, reason: lines[^1]);
     }
-
-    private static bool IsAllowed(EntityPhase from, EntityPhase to) => (from, to) switch
-    {
-        (EntityPhase.Passive, EntityPhase.AwaitingRoom) => true,
-        (EntityPhase.AwaitingRoom, EntityPhase.Loading) => true,
-        (EntityPhase.Loading, EntityPhase.Ready) => true,
-        (EntityPhase.Ready, EntityPhase.Handling or EntityPhase.Passive) => true,
-        (EntityPhase.Handling, EntityPhase.Ready or EntityPhase.AwaitingCommit) => true,
-        (EntityPhase.AwaitingCommit, EntityPhase.Ready) => true,
-        (EntityPhase.Passivating, EntityPhase.Passive) => true,
-        (not (EntityPhase.Passive or EntityPhase.AwaitingRoom), EntityPhase.Passivating) => true,
-        _ => false,
-    };
-}
-
-internal enum EntityPhase
-{
-    /// <summary>It has no actor, and its first command waits for a retry.</summary>
-    Passive,
-    AwaitingRoom,
-    Loading,
-    Ready,
-    Handling,
-
-    /// <summary>Its next handler must not see uncommitted state.</summary>
-    AwaitingCommit,
-
-    /// <summary>Its actor is stopped, such as after a failure. It is passive once its turns are committed.</summary>
-    Passivating,
 }

@@ -1,5 +1,7 @@
+using System.ComponentModel;
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Typed;
 using Akka.Actor;
 
 namespace ActorOrchestrator;
@@ -12,6 +14,9 @@ namespace ActorOrchestrator;
 public abstract class EntityActor<TState> : ReceiveActor
 {
     private const string NoBecome = "A behavior is not stored, and does not apply to commands. Decide by State.";
+
+    private const string OtherReply = "The handler must return exactly the reply that its command declares. Name both "
+        + "types, as in On<Debit, long>(...). If it declares none, await the result in an async lambda.";
 
     private readonly EntityBehavior<TState> _behavior;
 
@@ -34,6 +39,11 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <inheritdoc cref="State" path="/exception"/>
     protected string CommandId => _behavior.CommandId;
 
+    /// <summary>1 for the first attempt of the running command, and one more after each that has thrown. One that a
+    /// crash has interrupted does not count, so it does not tell whether the handler has run before.</summary>
+    /// <inheritdoc cref="State" path="/exception"/>
+    protected int Attempt => _behavior.Attempt;
+
     /// <summary>The orchestrator's clock, by which reminders become due.</summary>
     protected TimeProvider Time => _behavior.Setting.Time;
 
@@ -44,8 +54,43 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <exception cref="InvalidOperationException">No handler is running.</exception>
     protected TState State { get => _behavior.State; set => _behavior.State = value; }
 
-    /// <summary>Handles a command and replies.</summary>
+    /// <summary>Handles a command of this kind, and replies as it declares.</summary>
+    /// <example><code>On((Debit debit) => (State = new(State.Cents - debit.Cents)).Cents);</code></example>
     [OverloadResolutionPriority(1)] // Above those for ValueTask, which every async lambda also fits.
+    protected void On<TCommand, TReply>(Func<TCommand, TReply> handler)
+        where TCommand : IEntityCommand<TState, TReply> => Command(handler);
+
+    /// <summary>Handles a command of this kind, and replies as it declares.</summary>
+    [OverloadResolutionPriority(2)] // An async lambda fits the one without a reply too.
+    protected void On<TCommand, TReply>(Func<TCommand, Task<TReply>> handler)
+        where TCommand : IEntityCommand<TState, TReply> => Command<TCommand, TReply>(handler);
+
+    /// <summary>Handles a command of this kind, and replies as it declares.</summary>
+    protected void On<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handler)
+        where TCommand : IEntityCommand<TState, TReply> => _behavior.Add(handler, isAsynchronous: true);
+
+    /// <summary>Not supported. Without it, such a handler would count as an action, and nothing would await it.
+    /// </summary>
+    [Obsolete(OtherReply, error: true)]
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    protected void On<TCommand, TResult>(Func<TCommand, ValueTask<TResult>> handler, bool unused = false)
+        where TCommand : IEntityCommand<TState> => throw _behavior.Refuse(OtherReply);
+
+    /// <summary>Handles a command of this kind that declares no reply.</summary>
+    protected void On<TCommand>(Action<TCommand> handler)
+        where TCommand : IEntityCommand<TState> => Command(handler);
+
+    /// <summary>Handles a command of this kind that declares no reply.</summary>
+    [OverloadResolutionPriority(1)]
+    protected void On<TCommand>(Func<TCommand, Task> handler)
+        where TCommand : IEntityCommand<TState> => Command<TCommand>(handler);
+
+    /// <summary>Handles a command of this kind that declares no reply.</summary>
+    protected void On<TCommand>(Func<TCommand, ValueTask> handler)
+        where TCommand : IEntityCommand<TState> => Command<TCommand>(handler);
+
+    /// <summary>Handles a command of any type, such as a generated message, and replies.</summary>
+    [OverloadResolutionPriority(1)]
     protected void Command<TCommand, TReply>(Func<TCommand, TReply> handler) =>
         _behavior.Add<TCommand, TReply>(command => new(handler(command)), isAsynchronous: false);
 
@@ -60,20 +105,19 @@ public abstract class EntityActor<TState> : ReceiveActor
         ArgumentNullException.ThrowIfNull(handler);
         if (handler.Method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))
         {
-            throw new ArgumentException(
-                $"{handler.Method.Name} is async void, so nothing can wait for it. Return a Task.", nameof(handler));
+            throw _behavior.Refuse($"{handler.Method.Name} is async void, so nothing can wait for it. Return a Task.");
         }
 
-        Command<TCommand, string?>(command =>
+        Command<TCommand, NoReply?>(command =>
         {
             handler(command);
-            return default(string);
+            return default(NoReply);
         });
     }
 
     /// <summary>Handles a command.</summary>
     [OverloadResolutionPriority(1)]
-    protected void Command<TCommand>(Func<TCommand, Task> handler) => Command<TCommand, string?>(async command =>
+    protected void Command<TCommand>(Func<TCommand, Task> handler) => Command<TCommand, NoReply?>(async command =>
     {
         await handler(command).ConfigureAwait(false);
         return null;
@@ -94,7 +138,20 @@ public abstract class EntityActor<TState> : ReceiveActor
     /// <exception cref="InvalidOperationException">The command has no handler yet.</exception>
     protected void RunAhead<TCommand>() => _behavior.RunAhead<TCommand>();
 
-    /// <summary>Sends a command to an entity or a job, exactly once if this handler is committed.</summary>
+    /// <summary>Names an entity to which this handler sends: <c>To&lt;Show&gt;(id).Send(new Release(Id))</c>.</summary>
+    /// <typeparam name="TOther">Its state.</typeparam>
+    /// <param name="id">It need not exist, and may be this entity.</param>
+    /// <param name="kind">Needed only if several kinds have that state.</param>
+    /// <exception cref="JobException">This process has not added such a kind.</exception>
+    protected Receiver<TOther> To<TOther>(string id, string? kind = null) =>
+        new(_behavior, EntityKind.Find<TOther>(_behavior.Setting.Options.Jobs, kind).Name, id);
+
+    /// <inheritdoc cref="Schedule"/>
+    protected void Remind(string name, IEntityCommand<TState> command, DateTimeOffset dueAt) =>
+        _behavior.Schedule(name, command, dueAt);
+
+    /// <summary>Sends a command of any type to an entity or a job, exactly once if this handler is committed.
+    /// </summary>
     /// <exception cref="JobException">This process has not added the kind, or the command cannot be encoded.
     /// </exception>
     protected void Send(string kind, string id, object command) => _behavior.Send(kind, id, command);
@@ -139,7 +196,7 @@ public abstract class EntityActor<TState> : ReceiveActor
             return base.AroundReceive(receive, message);
         }
 
-        if (_behavior.IsAsynchronous(request.Turn))
+        if (request.Turn is { } turn && _behavior.IsAsynchronous(turn))
         {
             RunTask(() => request.RunAsync(_behavior.HandleAsync));
         }
@@ -149,5 +206,31 @@ public abstract class EntityActor<TState> : ReceiveActor
         }
 
         return true;
+    }
+
+    /// <summary>An entity to which a handler sends.</summary>
+    /// <typeparam name="TOther">Its state.</typeparam>
+    protected sealed class Receiver<TOther>
+    {
+        private readonly EntityBehavior<TState> _sender;
+        private readonly string _kind;
+        private readonly string _id;
+
+        internal Receiver(EntityBehavior<TState> sender, string kind, string id)
+        {
+            _sender = sender;
+            _kind = kind;
+            _id = id;
+        }
+
+        /// <summary>Sends a command, exactly once if this handler is committed.</summary>
+        /// <param name="command">Up to 64 KiB when it is encoded.</param>
+        /// <param name="deadline">From this time on, no attempt begins, and the command is given up.</param>
+        /// <param name="onFailure">What this entity gets in the commit that gives the command up: at its deadline, in
+        /// place of a dead letter, or when it is discarded. Up to 1 KiB when it is encoded.</param>
+        /// <exception cref="JobException">A command cannot be encoded.</exception>
+        public void Send(
+            IEntityCommand<TOther> command, DateTimeOffset? deadline = null,
+            IEntityCommand<TState>? onFailure = null) => _sender.Send(_kind, _id, command, deadline, onFailure);
     }
 }

@@ -3,17 +3,19 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Activations.Actors;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Entities.Typed;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
 /// <summary>The handlers of one active entity, and what they may do. It runs one turn at a time.</summary>
-/// <remarks>Each turn decodes the state anew. So nothing is left of a turn that has failed or was not committed, even
-/// if it has changed the state in place.</remarks>
+/// <remarks>Each turn gets a state that was decoded from the stored bytes, and that no handler has seen. So nothing is
+/// left of a turn that has failed or was not committed, even if it has changed the state in place.</remarks>
 internal sealed class EntityBehavior<TState>(
-    OrchestratorSetting setting, string kind, string id, ICodec<TState> codec, CancellationToken abandoned)
+    OrchestratorSetting setting, EntityType<TState> type, string id, CancellationToken abandoned)
 {
     private readonly Dictionary<string, Handler> _handlers = new(StringComparer.Ordinal);
     private readonly List<Type> _commandTypes = [];
@@ -24,23 +26,35 @@ internal sealed class EntityBehavior<TState>(
     private Task _lastEnqueue = Task.CompletedTask;
     private ByteString _initial = ByteString.Empty;
     private TState _state = default!;
+
+    // The bytes that _state was decoded from; null once a handler has got or replaced it.
+    private ByteString? _unseen;
     private bool _isAssigned;
 
     public OrchestratorSetting Setting => setting;
 
-    public string Kind => kind;
+    public string Kind => type.Kind;
 
     public string Id => id;
 
     public CancellationToken Abandoned => abandoned;
 
+    /// <summary>Whether it exists only for the <see cref="HandlerCheck"/>.</summary>
+    public bool IsOnlyChecked { get; init; }
+
+    /// <summary>Why a handler was refused; null if none was.</summary>
+    public string? Misfit { get; private set; }
+
     public string CommandId => RequireTurn().Entry.Id;
+
+    public int Attempt => RequireTurn().Entry.Header!.Attempts + 1;
 
     public TState State
     {
         get
         {
             RequireTurn();
+            _unseen = null;
             return _state;
         }
 
@@ -48,14 +62,26 @@ internal sealed class EntityBehavior<TState>(
         {
             RequireTurn();
             _state = value ?? throw new ArgumentNullException(nameof(value), "Call Delete() to remove the state.");
+            _unseen = null;
             _isAssigned = true;
         }
+    }
+
+    private ICodec<TState> Codec => type.Codec;
+
+    public bool Handles(Type command) => _commandTypes.Contains(command);
+
+    /// <summary>The exception for a handler that can never work, whatever the entity's id.</summary>
+    public ArgumentException Refuse(string reason, string parameter = "handler")
+    {
+        Misfit = reason;
+        return new ArgumentException(reason, parameter);
     }
 
     public void SetInitial(TState state)
     {
         ArgumentNullException.ThrowIfNull(state);
-        _initial = codec.Encode(state);
+        _initial = Codec.Encode(state);
     }
 
     public void Add<TCommand, TReply>(Func<TCommand, ValueTask<TReply>> handle, bool isAsynchronous)
@@ -63,21 +89,24 @@ internal sealed class EntityBehavior<TState>(
         InputCodec commands = setting.Envelopes.CodecOf(typeof(TCommand));
         if (typeof(TCommand).IsAbstract)
         {
-            throw new ArgumentException($"{commands.Name} is abstract. Add a handler for each class.", nameof(handle));
+            throw Refuse($"{commands.Name} is abstract. Add a handler for each class.");
         }
 
         if (typeof(TReply).GetMethod(nameof(Task.GetAwaiter)) is not null)
         {
-            throw new ArgumentException(
-                $"The reply to {commands.Name} is a task. Await it in an async lambda.", nameof(handle));
+            throw Refuse($"The reply to {commands.Name} is a task. Await it in an async lambda.");
+        }
+
+        if (type.Contracts.FindMisfit(typeof(TCommand), typeof(TReply)) is { } misfit)
+        {
+            throw Refuse(misfit);
         }
 
         if (!_handlers.TryAdd(commands.Name, new Handler(isAsynchronous, RunAsync)))
         {
-            throw new ArgumentException(
+            throw Refuse(
                 $"{commands.Name} has a handler already. Two classes with the same name need "
-                + "o.AddMessage<T>(\"another name\").",
-                nameof(handle));
+                + "o.AddMessage<T>(\"another name\").");
         }
 
         _commandTypes.Add(typeof(TCommand));
@@ -106,8 +135,12 @@ internal sealed class EntityBehavior<TState>(
     public void RunAhead<TCommand>()
     {
         string name = setting.Envelopes.CodecOf(typeof(TCommand)).Name;
-        Handler handler = _handlers.GetValueOrDefault(name)
-            ?? throw new InvalidOperationException($"{name} has no handler yet. Call Command<{name}> before RunAhead.");
+        if (_handlers.GetValueOrDefault(name) is not { } handler)
+        {
+            Misfit = $"{name} has no handler yet. Add it before RunAhead.";
+            throw new InvalidOperationException(Misfit);
+        }
+
         _handlers[name] = handler with { RunsAhead = true };
     }
 
@@ -123,10 +156,21 @@ internal sealed class EntityBehavior<TState>(
             return TurnResult.NeedsCommit;
         }
 
+        if (turn.Entry.Header.Deadline is { } deadline && deadline <= setting.Time.GetUtcNow())
+        {
+            return TurnResult.Overdue;
+        }
+
         abandoned.ThrowIfCancellationRequested();
-        _state = StoredValues.Read(codec, turn.State ?? _initial, "state");
+        ByteString before = turn.State ?? _initial;
+        if (before != _unseen)
+        {
+            _state = StoredValues.Read(Codec, before, "state");
+            _unseen = before;
+        }
+
         _isAssigned = false;
-        var running = new RunningTurn(this, $"{setting.Root}{kind}/{id}", turn);
+        var running = new RunningTurn(this, setting, Kind, turn);
         RunningTurn.Current = running;
         _lastCommit = turn.Committed.Task;
         using Activity? span = StartSpan(turn.Entry.Header);
@@ -147,22 +191,25 @@ internal sealed class EntityBehavior<TState>(
             }
         }
 
-        ByteString state = StoredValues.Merge(codec, turn.State, codec.Encode(_state));
-        StoredValues.RequireCheckpointSize(id, state, "state");
-
-        // A later version may have another initial state, so one that was assigned is stored even if it is equal.
-        if (turn.State is not null || _isAssigned || state != _initial)
+        if (_unseen is null)
         {
-            turn.State = state;
+            KeepState(turn);
         }
 
         return TurnResult.Handled;
     }
 
-    public void Send(string receiverKind, string receiverId, object command)
+    public void Send(
+        string receiverKind, string receiverId, object command, DateTimeOffset? deadline = null,
+        object? onFailure = null)
     {
         Turn turn = RequireTurn();
-        Envelope packed = Pack(receiverKind, receiverId, command) with { IsExempt = turn.IsInboxFull };
+        Envelope packed = Pack(receiverKind, receiverId, command) with
+        {
+            IsExempt = turn.IsInboxFull,
+            Deadline = deadline,
+            OnFailure = onFailure is null ? null : NoticeOf(onFailure),
+        };
         lock (_effectsLock)
         {
             RequireTurn().Commands.Add(Envelopes.Traced(packed, Activity.Current));
@@ -173,17 +220,21 @@ internal sealed class EntityBehavior<TState>(
     /// it, so it is dropped unless that handler is committed.</summary>
     public bool TryEnqueue(object message)
     {
-        if (!_commandTypes.Contains(message.GetType()))
+        if (!Handles(message.GetType()))
         {
             return false;
         }
 
-        _lastEnqueue = EnqueueAsync(Pack(kind, id, message), Task.WhenAll(_lastEnqueue, _lastCommit));
+        if (!IsOnlyChecked)
+        {
+            _lastEnqueue = EnqueueAsync(Pack(Kind, id, message), Task.WhenAll(_lastEnqueue, _lastCommit));
+        }
+
         return true;
     }
 
     public void Schedule(string name, object command, DateTimeOffset dueAt) =>
-        SetReminder(name, setting.Encoder.Reminder(Pack(kind, id, command), name, dueAt, setting.Time.GetUtcNow()));
+        SetReminder(name, setting.Encoder.Reminder(Pack(Kind, id, command), name, dueAt, setting.Time.GetUtcNow()));
 
     public void CancelReminder(string name) => SetReminder(name, reminder: null);
 
@@ -192,9 +243,47 @@ internal sealed class EntityBehavior<TState>(
         lock (_effectsLock)
         {
             RequireTurn().Delete();
-            _state = codec.Read(_initial.Span);
+            _state = Codec.Read(_initial.Span);
+            _unseen = null;
             _isAssigned = false;
         }
+    }
+
+    // A handler can change a field that JSON does not show, so equal bytes do not prove that nothing is lost. The
+    // check reads the state back, and that copy spares the next turn its own read.
+    private void KeepState(Turn turn)
+    {
+        ByteString written;
+        if (Codec is CheckedJson<TState> json)
+        {
+            written = UnsafeByteOperations.UnsafeWrap(json.Write(_state, out TState copy));
+            _state = copy;
+        }
+        else
+        {
+            written = Codec.Encode(_state);
+        }
+
+        ByteString state = StoredValues.Merge(Codec, turn.State, written);
+        StoredValues.RequireCheckpointSize(id, state, "state");
+        _unseen = Codec is CheckedJson<TState> && state == written ? state : null;
+
+        // A later version may have another initial state, so one that was assigned is stored even if it is equal.
+        if (turn.State is not null || _isAssigned || state != _initial)
+        {
+            turn.State = state;
+        }
+    }
+
+    private FailureNotice NoticeOf(object onFailure)
+    {
+        Envelope packed = Pack(Kind, id, onFailure);
+        return packed.Body.Length <= FailureNotice.MaxBytes
+            ? new FailureNotice(Kind, id, packed.Type, packed.Body)
+            : throw new JobException(
+                "AO-JOB-0302",
+                $"{packed.Type} has {packed.Body.Length} bytes. Allowed for onFailure: up to "
+                + $"{FailureNotice.MaxBytes}. Keep the data in the state.");
     }
 
     private void SetReminder(string name, OutgoingMessage? reminder)
@@ -210,8 +299,9 @@ internal sealed class EntityBehavior<TState>(
         await after.ConfigureAwait(false);
         try
         {
-            JobKind own = ChangeEncoder.KindOf(kind, setting.Options.Jobs);
-            await setting.EnqueueAsync!(command, own).ConfigureAwait(false);
+            JobKind own = ChangeEncoder.KindOf(Kind, setting.Options.Jobs);
+            OutgoingMessage message = setting.Encoder.Command(command, id: null, setting.Time.GetUtcNow(), span: null);
+            await setting.Entities.Sender.EnqueueAsync(own, message, CancellationToken.None).ConfigureAwait(false);
         }
         catch (JobException failure)
         {
@@ -228,7 +318,7 @@ internal sealed class EntityBehavior<TState>(
             return null;
         }
 
-        var message = new Envelope(JobAddress.Of(kind, id), header.Type, [], Ask: 0)
+        var message = new Envelope(JobAddress.Of(Kind, id), header.Type, [], Ask: 0)
         {
             Trace = header.Trace,
             TraceState = header.TraceState,
@@ -243,7 +333,7 @@ internal sealed class EntityBehavior<TState>(
             setting.Envelopes.Pack(ChangeEncoder.KindOf(receiverKind, setting.Options.Jobs), receiverId, command);
 
         // A reminder without a handler would fail only when it is due, perhaps weeks later.
-        if (receiverKind.Equals(kind, StringComparison.Ordinal) && receiverId.Equals(id, StringComparison.Ordinal))
+        if (receiverKind.Equals(Kind, StringComparison.Ordinal) && receiverId.Equals(id, StringComparison.Ordinal))
         {
             RequireHandler(packed.Type);
         }
@@ -251,8 +341,8 @@ internal sealed class EntityBehavior<TState>(
         return packed;
     }
 
-    private Handler RequireHandler(string type) => _handlers.GetValueOrDefault(type) ?? throw new JobException(
-        "AO-JOB-0320", $"The entities of {kind} have no handler for {type}. Add one with Command<{type}>.");
+    private Handler RequireHandler(string name) => _handlers.GetValueOrDefault(name) ?? throw new JobException(
+        "AO-JOB-0320", $"The entities of {Kind} have no handler for {name}. Add one with On or Command.");
 
     private Turn RequireTurn() => RunningTurn.Current is { } running && running.Owner == this
         ? running.Turn

@@ -7,8 +7,7 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Sends the calls and commands of one process to the entities of one kind. Thread-safe.</summary>
-internal sealed class EntityCallClient(
-    OrchestratorSetting setting, MessageSender sender, JobKind kind, TimeSpan timeout)
+internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind, TimeSpan timeout)
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(4);
@@ -18,17 +17,22 @@ internal sealed class EntityCallClient(
 
     public JobKind Kind => kind;
 
-    public EntityStoreClient Store { get; } = new(sender.Inboxes, kind.Name);
+    public EntityStoreClient Store => field ??= new(setting.Entities.Inboxes, kind.Name);
 
     /// <exception cref="JobException">It cannot be stored.</exception>
-    public Envelope Pack(string entity, object command)
+    public Envelope Pack(string entity, object command, DateTimeOffset? deadline = null)
     {
         ArgumentNullException.ThrowIfNull(command);
-        return setting.Envelopes.Pack(kind, entity, command);
+        return setting.Envelopes.Pack(kind, entity, command) with
+        {
+            DuplicateWindow = kind.Options.ExplicitDuplicateWindow,
+            Deadline = deadline,
+        };
     }
 
     public Task<bool> EnqueueAsync(Envelope command, string? id, CancellationToken cancel) =>
-        setting.Telemetry.Jobs.CountAsync(kind.Name, sender.Inboxes.EnqueueAsync(command, id, kind.Options, cancel));
+        setting.Telemetry.Jobs.CountAsync(
+            kind.Name, setting.Entities.Sender.EnqueueAsync(kind, Encode(command, id, callers: null), cancel));
 
     public ReplyReader ReaderFor(object command, Type state) =>
         new(setting.Envelopes, command.GetType().Assembly, state.Assembly);
@@ -56,9 +60,29 @@ internal sealed class EntityCallClient(
         }
     }
 
+    /// <returns>Whether it has changed anything.</returns>
+    public async Task<bool> OrderAsync(Envelope order, CancellationToken cancel) =>
+        StoredReply.OfOrder(hasChanged: true) == await CallAsync(order, id: null, cancel).ConfigureAwait(false);
+
     /// <inheritdoc cref="CallAsync" path="/returns"/>
     public async Task<ByteString> CallOnceAsync(Envelope command) =>
         Successful(await ExchangeAsync(command, id: null, timeout, default).ConfigureAwait(false), command);
+
+    private OutgoingMessage Encode(Envelope command, string? id, IReadOnlyList<string>? callers)
+    {
+        IdHold? hold = RetriedWork.HoldOf(id);
+        TimeSpan? repeatWindow = RetriedWork.RepeatWindowOf(id);
+        bool isCall = callers is not null;
+        if (isCall && repeatWindow is not null)
+        {
+            // A handler that is run again needs the reply, or it could never succeed.
+            command = command with { DuplicateWindow = command.DuplicateWindow ?? repeatWindow };
+        }
+
+        OutgoingMessage message = setting.Encoder.Command(
+            command, id, setting.Time.GetUtcNow(), Activity.Current, callers, isCall ? hold : null);
+        return hold is null ? message : message with { Hold = hold };
+    }
 
     private ByteString Successful(ByteString reply, Envelope command)
     {
@@ -70,17 +94,17 @@ internal sealed class EntityCallClient(
     {
         IReadOnlyList<string> callers = RunningTurn.Callers;
         OutgoingMessage call =
-            setting.Encoder.Command(command, id, setting.Time.GetUtcNow(), Activity.Current, callers);
+            Encode(command, id, callers);
         Func<Task>? onWaiting = null;
         if (callers.Count > 0)
         {
-            var cycles = new CallCycleClient(sender.Inboxes, setting.Root, call, callers);
+            var cycles = new CallCycleClient(setting, call, callers);
             cycles.RequireOpenChain();
             onWaiting = cycles.BreakDeadlockAsync;
         }
 
         ByteString reply = await JobClient
-            .Guarded(mayWrite: true, () => sender.Replies.CallAsync(call, kind.Options, left, onWaiting, cancel))
+            .Guarded(mayWrite: true, () => setting.Entities.Sender.CallAsync(kind, call, left, onWaiting, cancel))
             .ConfigureAwait(false) ?? throw new JobException(
                 "AO-JOB-0322",
                 $"{command.Type} for {kind.Name}/{command.Entity} is stored, but has no reply within CallTimeout "

@@ -1,10 +1,15 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Projections;
+using ActorOrchestrator.Entities.States;
+using ActorOrchestrator.Entities.Typed;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Messaging;
 using Google.Protobuf;
 
@@ -29,12 +34,23 @@ internal class EntityClient<TState>(
         }
     }
 
+    public EntityCallClient Calls => Own.Calls;
+
+    public ICodec<TState> Codec => Own.Codec;
+
     private EntityStoreClient Store => Own.Calls.Store;
 
-    public async Task<TReply> CallAsync<TReply>(string entityId, object command, string? id, CancellationToken cancel)
+    public IEntity<TState> this[string entityId] => new TypedEntity<TState>(this, entityId);
+
+    public Task<TReply> CallAsync<TReply>(string entityId, object command, string? id, CancellationToken cancel) =>
+        CallAsync<TReply>(entityId, command, id, deadline: null, cancel);
+
+    public async Task<TReply> CallAsync<TReply>(
+        string entityId, object command, string? id, DateTimeOffset? deadline, CancellationToken cancel)
     {
         EntityCallClient calls = Own.Calls;
-        ByteString reply = await calls.CallAsync(calls.Pack(entityId, command), id, cancel).ConfigureAwait(false);
+        ByteString reply =
+            await calls.CallAsync(calls.Pack(entityId, command, deadline), id, cancel).ConfigureAwait(false);
         return calls.ReaderFor(command, typeof(TState)).Read<TReply>(reply);
     }
 
@@ -47,8 +63,8 @@ internal class EntityClient<TState>(
     public async Task<bool> DeleteAsync(string entityId, CancellationToken cancel)
     {
         Envelope order = EntityOrders.Of(Store.Kind, entityId, EntityOrders.Delete);
-        ByteString reply = await Own.Calls.CallAsync(order, id: null, cancel).ConfigureAwait(false);
-        return reply == StoredReply.OfOrder(hasChanged: true);
+        return await Store.WhenFull.DeleteAsync(entityId, () => Calls.OrderAsync(order, cancel), cancel)
+            .ConfigureAwait(false);
     }
 
     public Akka.Actor.IActorRef RefOf(string entityId) => Own.References.Value.Of(entityId);
@@ -66,7 +82,44 @@ internal class EntityClient<TState>(
     public async Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 10_000);
-        return (await Store.ListPageAsync(limit, after, cancel).ConfigureAwait(false)).Ids;
+        return await Store.ListPageAsync(limit, after, cancel).ConfigureAwait(false);
+    }
+
+    public async IAsyncEnumerable<EntityChange<TState>> ReadAllAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        Bound own = Own;
+        await foreach (IEnumerable<StoredState> page in Store.States.ReadPagesAsync(cancel).ConfigureAwait(false))
+        {
+            foreach (StoredState stored in page)
+            {
+                cancel.ThrowIfCancellationRequested();
+                yield return stored.Decode(own.Kind, own.Codec);
+            }
+        }
+    }
+
+    public async Task<long> RewriteAllAsync(CancellationToken cancel) =>
+        Codec is CheckedJson<TState> { Versions: { Current: > 1 } versions }
+            ? await new RewriteClient(Calls, versions.Written).RunAsync(cancel).ConfigureAwait(false)
+            : throw new InvalidOperationException($"{typeof(TState).Name} has no upgrades. Implement IVersioned.");
+
+    public async Task RebuildProjectionAsync(string name, CancellationToken cancel)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        OrchestratorSetting setting = Calls.Setting;
+        RangeResponse[] read =
+            await Store.ReadAsync([Op.Get(Store.Keys.Inbox.Projection(name))], cancel).ConfigureAwait(false);
+
+        // Any other job would lose its checkpoint.
+        string? projected = ProjectionNumbering.Decode(read[0].Kvs.FirstOrDefault()?.Value)?.Kind;
+        if (!Store.Kind.Equals(projected, StringComparison.Ordinal))
+        {
+            throw new JobException("AO-JOB-0301", $"No projection \"{name}\" of {Store.Kind} has ever run.");
+        }
+
+        await new JobClient(setting.Etcd, setting.Root, setting.Options.Advanced.ReservedPath, setting.Continuations)
+            .ResetAsync(name, name, checkpoint: null, setting.Time, setting.ForwardTimeout, cancel)
+            .ConfigureAwait(false);
     }
 
     public async Task<InboxStatus> GetInboxAsync(string entityId, CancellationToken cancel) =>
@@ -93,7 +146,7 @@ internal class EntityClient<TState>(
                let options = added.Entities as EntityOptions<TState>
                where options is not null
                where kind is null || kind.Equals(added.Name, StringComparison.Ordinal)
-               select new Bound(new(started.Setting, started.Sender, added, options.CallTimeout), options.Codec),
+               select new Bound(new(started.Setting, added, options.CallTimeout), options.Codec),
         ];
         string type = typeof(TState).Name;
         return fitting switch

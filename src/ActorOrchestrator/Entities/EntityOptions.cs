@@ -1,4 +1,5 @@
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator;
@@ -30,18 +31,25 @@ public sealed class EntityOptions<TState>
     /// <value>The default is 30 seconds, which outlasts a failover; 1 millisecond to 1 day.</value>
     public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How many commands may wait for one entity before its senders are refused. One above 1 KiB counts as 4,
-    /// 16 or 64.</summary>
+    /// <summary>How many commands and dead letters one entity may have before its senders are refused. One above 1 KiB
+    /// counts as 4, 16 or 64. The value of the hosts counts.</summary>
     /// <value>The default is 10,000. At least 1.</value>
-    public int InboxLimit { get; set; } = 10_000;
+    public int InboxLimit { get; set; } = Limits.EntityInbox;
 
     /// <summary>The same for the commands and dead letters of all entities of the kind. Handlers may fill twice as
     /// much.</summary>
     /// <value>The default is 250,000. At least 1.</value>
     public int BacklogLimit { get => Jobs.InboxLimit; set => Jobs.InboxLimit = value; }
 
-    /// <inheritdoc cref="JobOptions.DuplicateWindow"/>
-    public TimeSpan DuplicateWindow { get => Jobs.DuplicateWindow; set => Jobs.DuplicateWindow = value; }
+    /// <summary>For how long after its command an id is at least remembered. The value of the sending process counts.
+    /// An id from a handler, a schedule or a feed also outlasts their retries.</summary>
+    /// <value>By default an id lasts for 24 hours, and its reply for 10 minutes. If it is set, both last that long;
+    /// 1 second to 30 days.</value>
+    public TimeSpan DuplicateWindow
+    {
+        get => Jobs.ExplicitDuplicateWindow ?? IdLog.DefaultWindow;
+        set => Jobs.DuplicateWindow = value;
+    }
 
     /// <inheritdoc cref="JobOptions.MaxDeliveries"/>
     public int MaxDeliveries { get => Jobs.MaxDeliveries; set => Jobs.MaxDeliveries = value; }
@@ -82,6 +90,10 @@ public sealed class EntityOptions<TState>
         if (Codec is null)
         {
             yield return "Codec must not be null.";
+        }
+        else if (Codec is not CheckedJson<TState> && typeof(TState).IsAssignableTo(typeof(IVersioned)))
+        {
+            yield return $"the upgrades of {typeof(TState).Name} need the default codec.";
         }
     }
 }

@@ -18,13 +18,35 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     private static readonly TimeSpan LastPoll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
+    private readonly EnqueueClient _sender = inboxes.Sender.For(
+        (etcd, space) => new EntityDestination(etcd, store.Keys.Inbox, jobs: null, space, inboxes.Time));
+
+    // An import waits for hundreds of replies at once.
+    private readonly SharedReadClient _reads = new(inboxes.Etcd, inboxes.Continuations);
+
     private EntityKeys Keys => store.Keys;
 
     public Task<bool> DeleteAsync(string entity, CancellationToken cancel) =>
-        OrderAsync(entity, EntityOrders.Delete, argument: "", cancel);
+        store.WhenFull.DeleteAsync(entity, () => OrderAsync(entity, EntityOrders.Delete, argument: "", cancel), cancel);
+
+    public Task<bool> EraseAsync(string entity, CancellationToken cancel) =>
+        store.Erasure.EraseAsync(entity, () => OrderAsync(entity, EntityOrders.Erase, argument: "", cancel), cancel);
+
+    /// <summary>Has the entity's host check a state with its codec, and store it.</summary>
+    /// <returns>False if the entity has a state, which was not to be replaced.</returns>
+    public Task<bool> ImportAsync(string entity, byte[] state, bool replaces, CancellationToken cancel)
+    {
+        Envelope order = EntityOrders.Of(store.Kind, entity, replaces ? EntityOrders.Replace : EntityOrders.Import);
+        return OrderAsync(order with { Body = state, IsState = true, IsExempt = false }, cancel);
+    }
+
+    /// <summary>Leaves the names of reminders in the entity's key, which an erasure deletes anyway.</summary>
+    public Task<int> DeleteDeadLettersAsync(string entity, CancellationToken cancel) =>
+        JobClient.Guarded(
+            mayWrite: true, () => DeadLettersOf(entity, cancel, releasesNames: false).DiscardAsync(key: null, cancel));
 
     public Task<int> RetryAsync(string? entity, string? key, CancellationToken cancel) =>
-        JobClient.Guarded(mayWrite: true, () => inboxes.Repairs.RetryAsync(Keys.Address, key, cancel, entity));
+        JobClient.Guarded(mayWrite: true, () => DeadLettersOf(entity, cancel).RetryAsync(key, cancel));
 
     /// <summary>Deletes the entry with a key, whatever its state, or else the dead letters.</summary>
     public async Task<int> DiscardAsync(string? entity, string? key, CancellationToken cancel)
@@ -35,7 +57,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         }
 
         return await JobClient
-            .Guarded(mayWrite: true, () => inboxes.Repairs.DiscardAsync(Keys.Address, key, cancel, entity))
+            .Guarded(mayWrite: true, () => DeadLettersOf(entity, cancel).DiscardAsync(key, cancel))
             .ConfigureAwait(false);
     }
 
@@ -50,6 +72,26 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     /// <summary>Ends the backoff of failing commands, and for one entity also that of its reminders.</summary>
     public Task<int> RetryNowAsync(string? entity, CancellationToken cancel) =>
         JobClient.Guarded(mayWrite: true, () => EndBackoffAsync(entity, cancel));
+
+    private DeadLetterRepair DeadLettersOf(string? entity, CancellationToken cancel, bool releasesNames = true) =>
+        new(inboxes, _sender, Keys.Address, range => inboxes.Etcd.Kv.RangeAsync(range, default, cancel).AsTask())
+        {
+            KeyPrefix = entity is null ? "" : EntityInboxKeys.KeyPrefixOf(entity),
+            OnDiscarded = entry => releasesNames ? ReleaseNameAsync(entry, cancel) : Task.CompletedTask,
+        };
+
+    /// <summary>If a discarded entry is a reminder, has its partition remove it from the entity's key.</summary>
+    private Task ReleaseNameAsync(StoredMessage entry, CancellationToken cancel)
+    {
+        if (entry.Header is not { Entity: { } entity, Reminder: not null })
+        {
+            return Task.CompletedTask;
+        }
+
+        Envelope order = EntityOrders.Of(store.Kind, entity, EntityOrders.CancelReminder, entry.Id);
+        OutgoingMessage message = inboxes.Encoder.Command(order, id: null, inboxes.Time.GetUtcNow(), span: null);
+        return _sender.SendAsync(message, new JobOptions(), revived: null, cancel);
+    }
 
     private async Task<int> EndBackoffAsync(string? entity, CancellationToken cancel)
     {
@@ -108,7 +150,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
                 return true;
             }
 
-            await inboxes.Repairs.ReleaseNameAsync(Keys.Address, command, cancel).ConfigureAwait(false);
+            await ReleaseNameAsync(command, cancel).ConfigureAwait(false);
             return await OrderAsync(receiver, EntityOrders.Discard, $"{key}\nAn operator has discarded it.", cancel)
                 .ConfigureAwait(false);
         }
@@ -136,13 +178,16 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         return (await new EtcdCommitStore(inboxes.Etcd).TxnAsync(request).ConfigureAwait(false)).Succeeded;
     });
 
-    // A tool sends few orders, and must leave no watch behind.
-    private async Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel)
+    private Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel) =>
+        OrderAsync(EntityOrders.Of(store.Kind, entity, type, argument), cancel);
+
+    // A tool must leave no watch behind.
+    private async Task<bool> OrderAsync(Envelope packed, CancellationToken cancel)
     {
         TimeProvider time = inboxes.Time;
-        OutgoingMessage order = inboxes.Encoder.Command(
-            EntityOrders.Of(store.Kind, entity, type, argument), id: null, time.GetUtcNow(), span: null, callers: []);
-        await inboxes.Sender.SendAsync(order, new JobOptions(), revived: null, cancel).ConfigureAwait(false);
+        string entity = packed.Entity!;
+        OutgoingMessage order = inboxes.Encoder.Command(packed, id: null, time.GetUtcNow(), span: null, callers: []);
+        await _sender.SendAsync(order, new JobOptions(), revived: null, cancel).ConfigureAwait(false);
         long start = time.GetTimestamp();
         for (int polls = 0; time.GetElapsedTime(start) < Patience; polls++)
         {
@@ -161,6 +206,6 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
             isOutcomeUnknown: true);
     }
 
-    private async Task<KeyValue?> ReadAsync(string key, CancellationToken cancel) =>
-        (await store.ReadAsync([Op.Get(key)], cancel).ConfigureAwait(false))[0].Kvs.FirstOrDefault();
+    private Task<KeyValue?> ReadAsync(string key, CancellationToken cancel) =>
+        JobClient.Guarded(mayWrite: false, () => _reads.GetAsync(key).WaitAsync(cancel));
 }

@@ -1,4 +1,6 @@
 using System.Globalization;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Entities.States;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -14,17 +16,26 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
 {
     private const int Shown = InboxClient.EntriesShown;
 
+    private readonly KeyPageClient _ids = new(inboxes.Etcd);
+    private readonly KeyPageClient _deadLetters = new(inboxes.Etcd);
+
     public string Kind => kind;
 
-    public EntityKeys Keys { get; } = new(inboxes.Keys, kind);
+    public EntityKeys Keys { get; } = new(new EntityInboxKeys(inboxes.Keys.Root), kind);
 
-    public EntityRepairClient Repairs => new(inboxes, this);
+    public EntityRepairClient Repairs => field ??= new(inboxes, this);
+
+    public FullStoreClient WhenFull => field ??= new(inboxes, this);
+
+    public ErasureClient Erasure => field ??= new(inboxes, this);
+
+    public StateScanClient States => field ??= new(inboxes.Etcd, Keys);
 
     /// <returns>The kinds that were ever hosted or sent to, each with its number of partitions or 0.</returns>
     public static async Task<SortedDictionary<string, int>> ListKindsAsync(
         IEtcdClient etcd, InboxKeys keys, CancellationToken cancel)
     {
-        string prefix = keys.EntityLayout("");
+        string prefix = new EntityInboxKeys(keys.Root).EntityLayout("");
         RangeResponse[] read = await ReadAsync(etcd, [Op.Get(KeyRange.Prefix(prefix))], cancel).ConfigureAwait(false);
         SortedDictionary<string, int> kinds = new(StringComparer.Ordinal);
         foreach (KeyValue layout in read[0].Kvs)
@@ -49,24 +60,29 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     public Task<RangeResponse[]> ReadAsync(IEnumerable<RequestOp> reads, CancellationToken cancel) =>
         JobClient.Guarded(mayWrite: false, () => ReadAsync(inboxes.Etcd, reads, cancel));
 
-    /// <returns>The ids of a page, and how many there are from its start on.</returns>
-    public async Task<(ImmutableArray<string> Ids, long Remaining)> ListPageAsync(
-        int limit, string? after, CancellationToken cancel)
+    public async Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel)
     {
-        RangeResponse page =
-            await ReadPageAsync(Keys.Records, limit, IdText.Escape(after ?? ""), keysOnly: true, cancel)
+        List<KeyValue> page =
+            await ReadPageAsync(_ids, Keys.Records, limit, IdText.Escape(after ?? ""), keysOnly: true, cancel)
             .ConfigureAwait(false);
-        IEnumerable<string> names = page.Kvs.Select(record => record.Key.ToStringUtf8()[Keys.Records.Length..]);
-        return ([.. names.Select(name => IdText.Unescape(name) ?? name)], page.Count);
+        return [.. page.Select(record => Keys.IdOf(record.Key))];
+    }
+
+    /// <summary>Counts the ids behind one, or all. etcd walks them all for it.</summary>
+    public async Task<long> CountAsync(string? after, CancellationToken cancel)
+    {
+        var rest = KeyRange.Between(
+            ByteString.CopyFromUtf8($"{Keys.Record(after ?? "")}\0"), KeyRange.Prefix(Keys.Records).End);
+        return (await ReadAsync([TxnParts.Count(rest)], cancel).ConfigureAwait(false))[0].Count;
     }
 
     public async Task<ImmutableArray<InboxEntry>> ListDeadLettersAsync(
         int limit, string? after, CancellationToken cancel)
     {
-        RangeResponse page =
-            await ReadPageAsync(Keys.Entry(InboxKeys.DeadLetters), limit, after, keysOnly: false, cancel)
+        List<KeyValue> page =
+            await ReadPageAsync(_deadLetters, Keys.Entry(InboxKeys.DeadLetters), limit, after, keysOnly: false, cancel)
             .ConfigureAwait(false);
-        return [.. page.Kvs.Select(dead => EntryOf(dead).ToEntry(InboxEntryState.DeadLetter))];
+        return [.. page.Select(dead => EntryOf(dead).ToEntry(InboxEntryState.DeadLetter))];
     }
 
     /// <summary>Counts the commands and dead letters of the whole kind. Reminders can be too many for that.</summary>
@@ -152,17 +168,12 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     private static IEnumerable<LateEntity> LateEntitiesOf(RangeResponse reports) =>
         reports.Kvs.SelectMany(report => PartitionReport.Decode(report.Value)?.Entities ?? []);
 
-    private async Task<RangeResponse> ReadPageAsync(
-        string prefix, int limit, string? after, bool keysOnly, CancellationToken cancel)
+    private static Task<List<KeyValue>> ReadPageAsync(
+        KeyPageClient pages, string prefix, int limit, string? after, bool keysOnly, CancellationToken cancel)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        var range = new RangeRequest
-        {
-            Key = ByteString.CopyFromUtf8($"{prefix}{after}\0"),
-            RangeEnd = KeyRange.Prefix(prefix).End,
-            Limit = limit,
-            KeysOnly = keysOnly,
-        };
-        return (await ReadAsync([Op.Get(range)], cancel).ConfigureAwait(false))[0];
+        ByteString? last = string.IsNullOrEmpty(after) ? null : ByteString.CopyFromUtf8(prefix + after);
+        return JobClient.Guarded(
+            mayWrite: false, () => pages.ReadAsync(KeyRange.Prefix(prefix), last, limit, keysOnly, cancel));
     }
 }

@@ -8,10 +8,16 @@ namespace ActorOrchestrator;
 /// <typeparam name="TState">As in <c>AddEntities</c> or <c>AddEntityClient</c>.</typeparam>
 public interface IEntities<TState>
 {
-    /// <summary>Stores a command, and waits until its handler is committed.</summary>
+    /// <summary>One entity, for which the compiler checks commands and replies.</summary>
+    /// <param name="entityId">1 to 256 characters. The entity need not exist.</param>
+    IEntity<TState> this[string entityId] { get; }
+
+    /// <summary>Sends a command of any type, and waits until its handler is committed.</summary>
     /// <param name="entityId">1 to 256 characters. The entity need not exist.</param>
     /// <param name="command">Up to 64 KiB when it is encoded.</param>
-    /// <param name="id">Within the duplicate window, a call with the same id gets the first call's result.</param>
+    /// <param name="id">A call with the same id is applied once within the duplicate window. It gets the first call's
+    /// result while that is kept, and afterwards <see cref="JobException.AlreadyAppliedCode"/> if it needs a reply.
+    /// </param>
     /// <param name="cancel">Ends only the wait.</param>
     /// <exception cref="JobException">AO-JOB-0323: the handler has thrown, and nothing has changed. If
     /// <see cref="JobException.IsOutcomeUnknown"/> is true, repeat the call with its id.</exception>
@@ -22,11 +28,12 @@ public interface IEntities<TState>
     Task CallAsync(string entityId, object command, string? id = null, CancellationToken cancel = default);
 
     /// <summary>Stores a command without waiting for its handler, which is retried if it throws.</summary>
-    /// <returns>False if the id was repeated.</returns>
+    /// <returns>False if a command with the id was enqueued while replies are kept. The entity ignores the other
+    /// repetitions within the duplicate window.</returns>
     Task<bool> EnqueueAsync(string entityId, object command, string? id = null, CancellationToken cancel = default);
 
     /// <summary>Removes the state and the reminders after the commands that are waiting, without running the actor. It
-    /// works while inboxes are full, and while etcd is nearly full. Dead letters stay.</summary>
+    /// works while inboxes or etcd are full. Dead letters stay.</summary>
     /// <returns>False if the entity had neither.</returns>
     Task<bool> DeleteAsync(string entityId, CancellationToken cancel = default);
 
@@ -45,6 +52,23 @@ public interface IEntities<TState>
     /// <param name="after">The last id of the previous page.</param>
     /// <param name="cancel">Stops waiting.</param>
     Task<ImmutableArray<string>> ListPageAsync(int limit, string? after = null, CancellationToken cancel = default);
+
+    /// <summary>Reads all states as a stream, without activating the entities.</summary>
+    /// <remarks>They are those of one moment, unless etcd compacts its history before the last one is read. The rest
+    /// are then those of a later moment.</remarks>
+    IAsyncEnumerable<EntityChange<TState>> ReadAllAsync(CancellationToken cancel = default);
+
+    /// <summary>Stores all states in the version that this program writes, without running their actors. When it
+    /// returns, none is left in another version. Call it after all hosts run this program.</summary>
+    /// <returns>How many were rewritten.</returns>
+    /// <exception cref="InvalidOperationException">The state is not <see cref="IVersioned"/>.</exception>
+    /// <exception cref="JobException">Some could not be rewritten. Another call continues with those.</exception>
+    Task<long> RewriteAllAsync(CancellationToken cancel = default);
+
+    /// <summary>Makes a projection apply all states again, and then sweep. It does not wait for that.</summary>
+    /// <param name="name">As in <c>AddProjection</c>.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    Task RebuildProjectionAsync(string name, CancellationToken cancel = default);
 
     /// <summary>Reads an entity's waiting commands, reminders and dead letters, without activating it.</summary>
     Task<InboxStatus> GetInboxAsync(string entityId, CancellationToken cancel = default);

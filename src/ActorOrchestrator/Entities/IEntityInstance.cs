@@ -19,4 +19,7 @@ internal enum TurnResult
 
     /// <summary>The actor has ended since its last turn.</summary>
     NeedsNewInstance,
+
+    /// <summary>The deadline of the command has passed on its way to the actor.</summary>
+    Overdue,
 }

@@ -5,40 +5,15 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>What the parts of one run of a partition share. They change their state only in the actions of
-/// <see cref="Post"/>, which run one at a time.</summary>
-internal sealed class PartitionContext(JobInstance job, int partitions, JobOptions options)
+/// <summary>One run of a partition.</summary>
+/// <param name="Options">Of its job.</param>
+internal sealed record PartitionSpec(LoopJob Owner, int Partitions, JobOptions Options) : LoopSpec
 {
-    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
-
-    private readonly Lock _lock = new();
-    private List<Action> _posted = [];
-    private bool _isRunning;
-
-    public JobInstance Job => job;
-
-    public OrchestratorSetting Setting => job.Setting;
-
-    public JobOptions Options => options;
-
-    public string Kind { get; } = job.Address.Kind;
-
-    public int Number { get; } = int.Parse(job.Id, NumberStyles.None, CultureInfo.InvariantCulture);
-
-    public int Partitions => partitions;
-
-    public long FirstHash => EntityHash.StartOf(Number, partitions);
-
-    public long EndHash => EntityHash.StartOf(Number + 1, partitions);
-
-    public EntityKeys Keys { get; } = new(new JobKeys(job.Setting.Reserved.Root).Inbox, job.Address.Kind);
-
-    public string ReportKey => Keys.Reports + job.Id;
-
     public required int MaxActive { get; init; }
 
     public required int InboxLimit { get; init; }
@@ -48,33 +23,60 @@ internal sealed class PartitionContext(JobInstance job, int partitions, JobOptio
     /// <summary>Gets the entity's id, and a token that fires when the instance is stopped.</summary>
     public required Func<string, CancellationToken, IEntityInstance> Activate { get; init; }
 
-    public DateTimeOffset Now => job.Time.GetUtcNow();
+    /// <summary>Carries out an order that needs the codec, in place of the actor.</summary>
+    public required Func<Turn, Task<TurnResult>> StoreState { get; init; }
 
-    /// <summary>Runs after each series of actions, so that their results share a commit.</summary>
-    public Action AfterActions { get; set; } = static () => { };
+    public override Loop Make(ICarrier carrier) => new PartitionLoop(carrier, this);
+}
 
-    /// <summary>No action runs after it has completed. An action that throws fails it.</summary>
-    public TaskCompletionSource Ended { get; } = new(job.Setting.Continuations);
+/// <summary>What the parts of one run of a partition share. They change their state only on its loop.</summary>
+internal sealed class PartitionContext(ICarrier carrier, PartitionSpec spec)
+    : LoopContext(carrier, spec.Owner.Job.Setting)
+{
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Thread-safe.</summary>
-    public void Post(Action action)
+    public PartitionSpec Spec => spec;
+
+    public LoopJob Owner => spec.Owner;
+
+    public JobInstance Job => spec.Owner.Job;
+
+    public JobOptions Options => spec.Options;
+
+    public string Kind { get; } = spec.Owner.Job.Address.Kind;
+
+    public int Number { get; } = int.Parse(spec.Owner.Job.Id, NumberStyles.None, CultureInfo.InvariantCulture);
+
+    public int Partitions => spec.Partitions;
+
+    public long FirstHash => EntityHash.StartOf(Number, Partitions);
+
+    public long EndHash => EntityHash.StartOf(Number + 1, Partitions);
+
+    public EntityKeys Keys => field ??= new(Setting.Entities.Keys, Kind);
+
+    public string ReportKey => Keys.Reports + Job.Id;
+
+    public DateTimeOffset Now => Setting.Time.GetUtcNow();
+
+    /// <param name="then">Gets null, or why a receiver has refused a command. It is not called if the job is lost.
+    /// </param>
+    public void Commit(PartitionBatch batch, Action<JobException?> then)
     {
-        lock (_lock)
+        ImmutableArray<OutgoingMessage> commands =
+            [.. batch.Commands.Select(command => Setting.Encoder.Command(command, id: null, Now, span: null))];
+        Owner.Commit(batch.Complete(), commands, batch.AppliesOnce, refusal =>
         {
-            _posted.Add(action);
-            if (_isRunning)
+            Later(() => then(refusal));
+            if (refusal is null)
             {
-                return;
+                Reply(batch);
             }
-
-            _isRunning = true;
-        }
-
-        _ = RunAsync();
+        });
     }
 
-    /// <summary>Posts the result of a task. Without <paramref name="onFailed"/>, a failure ends the partition.
-    /// </summary>
+    /// <summary>Continues on the loop with the result of a task. Without <paramref name="onFailed"/>, a failure ends
+    /// the partition.</summary>
     public void Then<T>(Task<T> task, Action<T> onDone, Action<Exception>? onFailed = null)
     {
         _ = WaitAsync();
@@ -84,12 +86,33 @@ internal sealed class PartitionContext(JobInstance job, int partitions, JobOptio
             try
             {
                 T result = await task.ConfigureAwait(false);
-                Post(() => onDone(result));
+                Later(() => onDone(result));
             }
             catch (Exception fault)
             {
-                Post(() => (onFailed ?? ExceptionDispatchInfo.Throw)(fault));
+                Later(() => (onFailed ?? Fail)(fault));
             }
+        }
+    }
+
+    /// <inheritdoc cref="Then{T}"/>
+    public void Then(Task task, Action onDone)
+    {
+        Then(WaitAsync(), _ => onDone());
+
+        async Task<bool> WaitAsync()
+        {
+            await task.ConfigureAwait(false);
+            return true;
+        }
+    }
+
+    /// <summary>Ends the partition. The loss of its job cancels its requests, and ends it by itself.</summary>
+    public void Fail(Exception fault)
+    {
+        if (!Job.Lost.IsCancellationRequested)
+        {
+            ExceptionDispatchInfo.Throw(fault);
         }
     }
 
@@ -98,7 +121,7 @@ internal sealed class PartitionContext(JobInstance job, int partitions, JobOptio
     {
         while (true)
         {
-            job.Lost.ThrowIfCancellationRequested();
+            Job.Lost.ThrowIfCancellationRequested();
             try
             {
                 return await request().ConfigureAwait(false);
@@ -106,37 +129,25 @@ internal sealed class PartitionContext(JobInstance job, int partitions, JobOptio
             catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
             {
                 // Short, and not cancelled: a cancelled delay would continue outside a simulation.
-                await Task.Delay(RetryPause, job.Time, CancellationToken.None).ConfigureAwait(false);
+                await Task.Delay(RetryPause, Setting.Time, CancellationToken.None).ConfigureAwait(false);
             }
         }
     }
 
-    private async Task RunAsync()
+    // This runs on the host's loop, which gets the answers for all partitions at once. So their replies share a frame.
+    private void Reply(PartitionBatch batch)
     {
-        await Setting.LeaveLoop();
-        while (Take() is { } actions)
+        foreach (TurnChanges turn in batch.Turns)
         {
-            try
+            if (turn.DirectReply is (var caller, var reply))
             {
-                if (!Ended.Task.IsCompleted)
-                {
-                    actions.ForEach(action => action());
-                    AfterActions();
-                }
-            }
-            catch (Exception fault)
-            {
-                Ended.TrySetException(fault);
+                caller.Reply(reply);
             }
         }
-    }
 
-    private List<Action>? Take()
-    {
-        lock (_lock)
+        if (Setting.Entities.Remote is { } remote)
         {
-            _isRunning = _posted.Count > 0;
-            return _isRunning ? Interlocked.Exchange(ref _posted, []) : null;
+            Owner.AfterAnswers(remote.SendReplies);
         }
     }
 }

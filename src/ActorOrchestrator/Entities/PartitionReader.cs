@@ -1,22 +1,28 @@
+using System.Globalization;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Reads what a partition needs at its start, and then follows its commands.</summary>
-internal sealed class PartitionReader(PartitionContext context, Action<List<StoredMessage>> onCommands)
+internal sealed class PartitionReader(PartitionContext context)
 {
+    // Of the commands that one request reads, in KiB.
+    private const int MaxReadWeight = 512;
+
     // Only the partition removes its commands, so it has passed on exactly those that were created up to here.
     private long _revision;
 
     private IEtcdClient Etcd => context.Setting.Etcd;
 
-    private InboxKeys Inbox => context.Keys.Inbox;
+    private EntityInboxKeys Inbox => context.Keys.Inbox;
 
     /// <summary>Stores the layout, or checks the stored one. With another, two partitions could own one entity.
     /// </summary>
@@ -24,7 +30,7 @@ internal sealed class PartitionReader(PartitionContext context, Action<List<Stor
     public static async Task<string?> FindConflictAsync(OrchestratorSetting setting, string kind, int partitions)
     {
         var keys = new JobKeys(setting.Reserved.Root);
-        string key = keys.Inbox.EntityLayout(kind);
+        string key = setting.Entities.Keys.EntityLayout(kind);
         string own = EntityKeys.LayoutOf(partitions);
         var store = new EtcdCommitStore(setting.Etcd);
         RequestOp countJobs = TxnParts.Count(KeyRange.Prefix($"{JobKeys.PrefixOf(keys.Specs)}{kind}/"));
@@ -41,7 +47,7 @@ internal sealed class PartitionReader(PartitionContext context, Action<List<Stor
             await store.TxnAsync(new()
             {
                 Compare = { Guard.IsAbsent(key) },
-                Success = { Op.Put(key, own), Op.Delete(keys.Inbox.UnhostedMarker(kind)) },
+                Success = { Op.Put(key, own), Op.Delete(setting.Entities.Keys.UnhostedMarker(kind)) },
             }).ConfigureAwait(false);
             return await FindConflictAsync(setting, kind, partitions).ConfigureAwait(false);
         }
@@ -53,9 +59,9 @@ internal sealed class PartitionReader(PartitionContext context, Action<List<Stor
                 + "Partitions to the stored number.";
     }
 
-    /// <returns>What the previous owner has left for the <see cref="PartitionReporter"/>.</returns>
-    /// <exception cref="JobException">The stored layout differs, or lacks this partition.</exception>
-    public async Task<(IList<KeyValue> Markers, KeyValue? Report)> OpenAsync()
+    /// <exception cref="JobException">The stored layout differs or lacks this partition, or an id is
+    /// damaged.</exception>
+    public async Task<StoredPartition> OpenAsync()
     {
         string? conflict = context.Options.Declared.ContainsKey(context.Job.Id)
             ? await FindConflictAsync(context.Setting, context.Kind, context.Partitions).ConfigureAwait(false)
@@ -67,45 +73,113 @@ internal sealed class PartitionReader(PartitionContext context, Action<List<Stor
 
         var markers = KeyRange.Between(
             Inbox.FullMarker(context.Kind, context.FirstHash), Inbox.FullMarker(context.Kind, context.EndHash));
-        var request = new TxnRequest { Success = { Op.Get(markers), Op.Get(context.ReportKey) } };
-        TxnResponse read = await new EtcdCommitStore(Etcd).TxnAsync(request).ConfigureAwait(false);
-        return (read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault());
+        string limitKey = Inbox.InboxLimit(context.Kind);
+        var request = new TxnRequest { Success = { Op.Get(markers), Op.Get(context.ReportKey), Op.Get(limitKey) } };
+        var store = new EtcdCommitStore(Etcd);
+        TxnResponse read = await store.TxnAsync(request).ConfigureAwait(false);
+        if (context.Number == 0 && EntityInboxKeys.LimitOf(read.Responses[2].ResponseRange) != context.Spec.InboxLimit)
+        {
+            RequestOp publish = Op.Put(limitKey, context.Spec.InboxLimit.ToString(CultureInfo.InvariantCulture));
+            await store.TxnAsync(new() { Success = { publish } }).ConfigureAwait(false);
+        }
+
+        var ids = new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
+        await Task.WhenAll(ReadAllAsync(ids.Keys.Pages, ids.LoadPage), ReadAllAsync(ids.Keys.Chunks, ids.LoadChunk))
+            .ConfigureAwait(false);
+        return new StoredPartition(
+            read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), ids);
     }
 
     /// <summary>Posts each command once, in the order of their commits. It can be called again after a failure.
     /// </summary>
+    /// <param name="onCommands">Called on the loop, with the revision up to which all commands were passed on.</param>
     /// <returns>Only if the client of etcd was closed.</returns>
-    public async Task<bool> FollowAsync()
+    public async Task<bool> FollowAsync(Action<List<EntityCommand>, long> onCommands)
     {
         KeyRange range = Inbox.Segments(context.Keys.Address, context.FirstHash, context.EndHash);
         CancellationToken lost = context.Job.Lost;
-        List<KeyValue> found = [];
-        long listedAt = _revision;
-        await foreach (RangePage page in Etcd.Kv.RangePagesAsync(range, null, lost).ConfigureAwait(false))
-        {
-            found.AddRange(page.Kvs);
-            listedAt = page.Revision;
-        }
-
-        // The sort is stable, so the commands of one commit stay in the order of their stamps.
-        PostNew(found.OrderBy(entry => entry.CreateRevision), listedAt);
+        long listedAt = await ListAsync(range, onCommands).ConfigureAwait(false);
         IEtcdWatcher watcher =
             Etcd.Watch.Open(new(range) { StartRevision = listedAt + 1, NoDelete = true, ProgressNotify = true });
         await using (watcher.ConfigureAwait(false))
         {
             await foreach (WatchBatch batch in watcher.ReadAllAsync(lost).ConfigureAwait(false))
             {
-                PostNew(batch.Events.Select(put => put.Kv).Where(entry => entry.Version == 1), batch.LastRevision);
+                IEnumerable<KeyValue> created = batch.Events.Select(put => put.Kv)
+                    .Where(entry => entry.Version == 1 && entry.CreateRevision > _revision);
+                Post([.. created.Select(CommandOf)], batch.LastRevision, onCommands);
             }
         }
 
         return true;
     }
 
-    private void PostNew(IEnumerable<KeyValue> entries, long revision)
+    private async Task ReadAllAsync(KeyRange range, Action<KeyValue> take)
     {
-        List<KeyValue> added = [.. entries.Where(entry => entry.CreateRevision > _revision)];
-        _revision = Math.Max(_revision, revision);
-        context.Post(() => onCommands(added.ConvertAll(entry => StoredMessage.Of(Inbox, entry))));
+        await foreach (RangePage page in Etcd.Kv.RangePagesAsync(range, null, context.Job.Lost).ConfigureAwait(false))
+        {
+            foreach (KeyValue stored in page.Kvs)
+            {
+                take(stored);
+            }
+        }
+    }
+
+    // A backlog can be larger than the heap. The keys tell the weights, and so how many entries one request may read.
+    private async Task<long> ListAsync(KeyRange range, Action<List<EntityCommand>, long> onCommands)
+    {
+        CancellationToken lost = context.Job.Lost;
+        long room = context.Setting.Entities.Memory.BodyLimit / context.Partitions;
+        long listedAt = _revision;
+        List<(long Revision, EntityCommand Command)> found = [];
+        await foreach (RangePage page in Etcd.Kv.RangePagesAsync(range, new() { KeysOnly = true }, lost)
+            .ConfigureAwait(false))
+        {
+            listedAt = page.Revision;
+            foreach (RangeRequest read in ReadsOf(page))
+            {
+                RangeResponse entries = await Etcd.Kv.RangeAsync(read, default, lost).ConfigureAwait(false);
+                foreach (KeyValue entry in entries.Kvs.Where(entry => entry.CreateRevision > _revision))
+                {
+                    EntityCommand command = CommandOf(entry);
+                    if (command.CanDropBody && (room -= command.BodyLength) < 0)
+                    {
+                        command.DropBody();
+                    }
+
+                    found.Add((entry.CreateRevision, command));
+                }
+            }
+        }
+
+        // The sort is stable, so the commands of one commit stay in the order of their stamps.
+        Post([.. found.OrderBy(one => one.Revision).Select(one => one.Command)], listedAt, onCommands);
+        return listedAt;
+    }
+
+    private static IEnumerable<RangeRequest> ReadsOf(RangePage keys)
+    {
+        int weight = 0;
+        return
+            from key in keys.Kvs
+            group key.Key by (weight += InboxKeys.WeightOf(key.Key.ToStringUtf8())) / MaxReadWeight into some
+            select new RangeRequest
+            {
+                Key = some.First(),
+                RangeEnd = ByteString.CopyFrom([.. some.Last().Span, 0]),
+                Revision = keys.Revision,
+            };
+    }
+
+    private EntityCommand CommandOf(KeyValue entry) => new(StoredMessage.Of(Inbox, entry));
+
+    private void Post(List<EntityCommand> commands, long revision, Action<List<EntityCommand>, long> onCommands)
+    {
+        long readUntil = _revision = Math.Max(_revision, revision);
+        context.Later(() => onCommands(commands, readUntil));
     }
 }
+
+/// <summary>What the previous owner of a partition has left, besides commands.</summary>
+/// <param name="Markers">Of the full inboxes.</param>
+internal sealed record StoredPartition(IList<KeyValue> Markers, KeyValue? Report, IdLog Ids);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -12,11 +13,12 @@ namespace ActorOrchestrator.Entities;
 internal sealed class PartitionReporter(PartitionContext context)
 {
     private const int MaxExamples = 5;
+    private const int LargeStateBytes = StoredValues.MaxCheckpointBytes / 5 * 4;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, ByteString?> _unwritten = new(StringComparer.Ordinal);
-    private readonly TokenBucket _failedCalls = new(Limits.LinesAtOnce, Limits.LinePause);
+    private readonly List<string> _largeStates = [];
 
     // They wait for their retries outside the inbox, and their entities are not in memory meanwhile.
     private readonly List<StoredMessage> _failingReminders = [];
@@ -35,12 +37,20 @@ internal sealed class PartitionReporter(PartitionContext context)
         }
 
         _report = report?.Value;
+        _largeStates.AddRange(report is null ? [] : PartitionReport.Decode(report.Value)?.LargeStates ?? []);
         _reportAt = context.Setting.Now + Interval;
     }
 
     public void MarkFull(string entity, bool isFull) =>
         _unwritten[context.Keys.Inbox.FullMarker(context.Kind, EntityHash.Of(entity))] =
             isFull ? ByteString.Empty : null;
+
+    /// <summary>The report may quote an error of an entity that is erased, so the same commit replaces it.</summary>
+    public void OnErased(string entity)
+    {
+        _failingReminders.RemoveAll(reminder => entity.Equals(reminder.Header!.Entity, StringComparison.Ordinal));
+        _reportAt = context.Setting.Now;
+    }
 
     public void ReportIfDue(IEnumerable<Entity> entities)
     {
@@ -64,7 +74,7 @@ internal sealed class PartitionReporter(PartitionContext context)
         _writing = _unwritten.Count > 0 ? _unwritten.First() : null;
         if (_writing is { } write)
         {
-            batch.TryAdd(new([write], StringComparer.Ordinal), commands: []);
+            batch.TryAdd(new Dictionary<string, ByteString?>([write], StringComparer.Ordinal));
         }
     }
 
@@ -83,13 +93,35 @@ internal sealed class PartitionReporter(PartitionContext context)
         var entity = JobAddress.Of(context.Kind, turn.Entity);
         if (turn.Entry.Header!.Callers is null)
         {
-            Telemetry.Failed("AO-JOB-0331", entity, fault);
+            if (MayLog("AO-JOB-0331", fault))
+            {
+                Telemetry.Failed("AO-JOB-0331", entity, fault);
+            }
         }
-        else if (_failedCalls.MayTake(context.Setting.Now))
+        else if (MayLog("AO-JOB-0323", fault))
         {
             // It is often an ordinary refusal, but only this process has the stack trace.
-            _failedCalls.Take(context.Setting.Now);
             Telemetry.CallFailed("AO-JOB-0323", turn.Entry.Header.Type, entity, fault);
+        }
+    }
+
+    private bool MayLog(string code, Exception? fault = null) =>
+        context.Setting.FailureLines.MayLog(context.Kind, code, fault);
+
+    // An entity that finds the list full enters it with a later change.
+    private void NoteSize(string entity, EntityRecord record)
+    {
+        if ((record.State?.Length ?? 0) < LargeStateBytes)
+        {
+            _largeStates.Remove(entity);
+        }
+        else if (_largeStates.Count < MaxExamples && !_largeStates.Contains(entity, StringComparer.Ordinal))
+        {
+            _largeStates.Add(entity);
+            if (MayLog("AO-JOB-0338"))
+            {
+                Telemetry.StateNearLimit("AO-JOB-0338", JobAddress.Of(context.Kind, entity), record.State!.Length);
+            }
         }
     }
 
@@ -101,9 +133,26 @@ internal sealed class PartitionReporter(PartitionContext context)
             Telemetry.RecordDelay(context.Kind, beganAt - turn.Entry.ReadyAt);
         }
 
+        if (changes.After != turn.Before)
+        {
+            NoteSize(turn.Entity, changes.After);
+        }
+
         if (_failingReminders.Count > 0 && !EntityOrders.Overtakes(turn.Entry))
         {
             _failingReminders.RemoveAll(IsReplaced);
+        }
+
+        if (changes is { GivenUp: { } reason, IsFailedCall: false })
+        {
+            Telemetry.CountCommand(context.Kind, "given_up");
+            if (MayLog("AO-JOB-0326"))
+            {
+                var entity = JobAddress.Of(context.Kind, turn.Entity);
+                Telemetry.CommandGivenUp("AO-JOB-0326", turn.Entry.Header!.Type, entity, reason);
+            }
+
+            return;
         }
 
         if (changes.Failed is not { } failed)
@@ -112,7 +161,7 @@ internal sealed class PartitionReporter(PartitionContext context)
             return;
         }
 
-        JobInbox.ReportFailure(Telemetry, context.Kind, $"{context.Kind}/{IdText.Escape(turn.Entity)}", failed);
+        JobInbox.ReportFailure(context.Setting, context.Kind, $"{context.Kind}/{IdText.Escape(turn.Entity)}", failed);
         if (failed.Header is { Reminder: not null, RetryAt: not null } && _failingReminders.Count < MaxExamples)
         {
             _failingReminders.Add(failed);
@@ -130,22 +179,33 @@ internal sealed class PartitionReporter(PartitionContext context)
             .. busy.Select(LateEntityOf).Concat(_failingReminders.Select(LateEntity.Of))
                 .Where(entity => entity.Since <= lateBefore).OrderBy(entity => entity.Since),
         ];
+        IReadOnlyList<string>? large = _largeStates.Count > 0 ? _largeStates : null;
         if (late is [])
         {
-            return null;
+            return large is null
+                ? null
+                : new PartitionReport(Commands: 0, Weight: 0, context.Spec.InboxLimit, []) { LargeStates = large };
         }
 
         IEnumerable<LateEntity> examples = late.Where(entity => entity.Error is not null).Take(MaxExamples)
             .Concat(late.Where(entity => entity.Error is null).Take(MaxExamples))
             .Union([late.MaxBy(entity => entity.Weight)!]);
         return new PartitionReport(
-            busy.Sum(entity => entity.Commands.Count), busy.Sum(entity => entity.Weight), context.InboxLimit,
-            [.. examples]);
-
-        static LateEntity LateEntityOf(Entity entity) => LateEntity.Of(entity.Commands.First!.Value) with
+            busy.Sum(entity => entity.Commands.Count), busy.Sum(entity => entity.Weight), context.Spec.InboxLimit,
+            [.. examples])
         {
-            Weight = entity.Weight,
-            RunningSince = entity.Turn?.BeganAt,
+            LargeStates = large,
         };
+
+        static LateEntity LateEntityOf(Entity entity)
+        {
+            var late = LateEntity.Of(entity.Commands.First!.Value.Entry);
+            return late with
+            {
+                Error = entity.IsHeld ? "It waits until etcd has room for its changes." : late.Error,
+                Weight = entity.Weight,
+                RunningSince = entity.Turn?.BeganAt,
+            };
+        }
     }
 }

@@ -1,23 +1,34 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Ids;
+
 namespace ActorOrchestrator.Entities;
 
 /// <summary>The turn of the code that is running. It flows across awaits, so a task that outlives its handler cannot
 /// change a later turn.</summary>
 /// <param name="Owner">The entity's behavior.</param>
-/// <param name="Address">Names the entity in <see cref="Callers"/>.</param>
-internal sealed record RunningTurn(object Owner, string Address, Turn Turn)
+internal sealed record RunningTurn(object Owner, OrchestratorSetting Setting, string Kind, Turn Turn) : IRetriedWork
 {
-    private static readonly AsyncLocal<RunningTurn?> Local = new();
-
     /// <summary>Null outside of handlers.</summary>
     public static RunningTurn? Current
     {
-        get => Local.Value is { HasEnded: false } running ? running : null;
-        set => Local.Value = value;
+        get => RetriedWork.Current is RunningTurn { HasEnded: false } running ? running : null;
+        set => RetriedWork.Current = value;
     }
 
     /// <summary>The entities that would wait for a call that is made now.</summary>
     public static IReadOnlyList<string> Callers =>
         Current is { } running ? [.. running.Turn.Entry.Header!.Callers ?? [], running.Address] : [];
+
+    // A failed call leaves the inbox, and runs again when the work that has made it is retried.
+    public IdHold? Hold =>
+        HasEnded ? null : Turn.Entry.Header!.Hold ?? new EntityKeys(Setting.Entities.Keys, Kind).HoldOf(Turn.Entry);
+
+    public TimeSpan? RepeatWindow => !HasEnded && Turn.Entry.Header is { Callers: not null, Id: not null } call
+        ? TimeSpan.FromSeconds(Math.Max(call.WindowSeconds ?? 0, IdLog.DefaultWindow.TotalSeconds))
+        : null;
+
+    private string Address => $"{Setting.Root}{Kind}/{Turn.Entity}";
 
     public bool HasEnded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 }

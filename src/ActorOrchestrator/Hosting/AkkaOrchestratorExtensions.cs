@@ -138,6 +138,7 @@ public static class AkkaOrchestratorExtensions
                 var orchestrator = new Orchestrator(name, options, services);
                 _ = DisposeAfterAsync(system, orchestrator);
                 await CheckAsync(orchestrator, system, services).ConfigureAwait(false);
+                await orchestrator.CheckKindsAsync(system).ConfigureAwait(false);
                 orchestrator.Start(system);
                 register?.Invoke(registry, orchestrator.Ref);
                 started = orchestrator;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Projections;
 using Akka.Actor;
 
 namespace ActorOrchestrator;
@@ -24,11 +25,31 @@ public static class EntityOptionsExtensions
         }
 
         return EntityKind.AddTo(
-            options, kind, configure, behavior => new ActorInstance<TState>(typeof(TActor), behavior));
+            options, kind, configure, behavior => new ActorInstance<TState>(typeof(TActor), behavior), typeof(TActor));
     }
 
     /// <summary>Offers <see cref="IEntities{TState}"/> for entities that other processes run.</summary>
     public static OrchestratorOptions AddEntityClient<TState>(
         this OrchestratorOptions options, string kind, Action<EntityOptions<TState>>? configure = null) =>
         EntityKind.AddTo(options, kind, configure, activate: null);
+
+    /// <summary>Adds a projection, which gets the latest states of a kind. Of the processes that add it, one runs it.
+    /// </summary>
+    /// <remarks>It is the only job of a kind, and both have its name. So <c>ao job</c> shows, pauses and resets it.
+    /// </remarks>
+    /// <typeparam name="TProjection">Made from a new scope of the container for each batch.</typeparam>
+    /// <typeparam name="TState">As in <c>AddEntities</c> or <c>AddEntityClient</c>, which this process calls too.
+    /// </typeparam>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">1 to 64 letters, digits and hyphens. No kind may have the same name.</param>
+    /// <param name="kind">Of the entities. Needed only if several kinds have that state.</param>
+    public static OrchestratorOptions AddProjection<TProjection, TState>(
+        this OrchestratorOptions options, string name, string? kind = null)
+        where TProjection : class, IProjection<TState>
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(name);
+        ProjectionKind.AddTo<TProjection, TState>(options, name, kind);
+        return options;
+    }
 }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,12 +11,26 @@ internal static class HostSecrets
 {
     /// <summary>The keys in the options of all its orchestrators. The password for etcd is not among them: a database
     /// may have the same one, and its feed must keep working.</summary>
-    public static IEnumerable<string> ValuesOf(IServiceProvider services) =>
-        OptionsOf(services).SelectMany(options => options.Secrets);
+    public static IEnumerable<string> ValuesOf(IServiceProvider services)
+    {
+        ClusterSecret secret = ClusterSecretOf(services);
+        IEnumerable<string> derived = secret.IsShared || File.Exists(secret.Path) ? secret.Read().Disclosures : [];
+        return OptionsOf(services).SelectMany(options => options.Secrets).Concat(derived);
+    }
 
     /// <returns>Null for each that is not set.</returns>
     public static ImmutableArray<string?> PathsOf(IEtcdClient etcd, IServiceProvider services) =>
-        [(etcd as EtcdClient)?.KeyFile, .. services.GetService<EmbeddedSecrets>()?.Paths ?? []];
+    [
+        (etcd as EtcdClient)?.KeyFile, ClusterSecretOf(services).Path, ClusterSecret.UserFile,
+        .. services.GetService<EmbeddedSecrets>()?.Paths ?? [],
+    ];
+
+    /// <inheritdoc cref="SecretServices.Find"/>
+    public static ClusterSecret ClusterSecretOf(IServiceProvider? services) => SecretServices.Find(services);
+
+    /// <summary>The cluster secret with which a client was made.</summary>
+    public static ClusterSecret ClusterSecretOf(IEtcdClient? etcd) =>
+        (etcd as EtcdClient)?.Secret ?? ClusterSecret.Find();
 
     private static IEnumerable<OrchestratorOptions> OptionsOf(IServiceProvider services)
     {

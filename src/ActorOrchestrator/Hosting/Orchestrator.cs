@@ -7,6 +7,7 @@ using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting.Root;
 using ActorOrchestrator.Jobs;
@@ -101,6 +102,27 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         return FormerStoreClient.RequireMovedAsync(_setting, cancel);
     }
 
+    /// <summary>Checks what only the application's own actors can show, before this process offers to run them.
+    /// </summary>
+    /// <exception cref="OptionsValidationException">A kind cannot work.</exception>
+    public async Task CheckKindsAsync(ActorSystem system)
+    {
+        OrchestratorSetting withActors = Setting with { ActorSystem = system };
+        List<string> faults = [];
+        foreach ((string kind, Func<OrchestratorSetting, Task<string?>> find) in Setting.Options.StartChecks)
+        {
+            if (await find(withActors).ConfigureAwait(false) is { } fault)
+            {
+                faults.Add($"AO-CFG-0001  \"{kind}\": {fault}");
+            }
+        }
+
+        if (faults.Count > 0)
+        {
+            throw new OptionsValidationException(Name, typeof(OrchestratorOptions), faults);
+        }
+    }
+
     public void Start(ActorSystem system)
     {
         Address address = ((ExtendedActorSystem)system).Provider.DefaultAddress;
@@ -108,9 +130,13 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         {
             ActorAddress = address.HasGlobalScope ? $"{address}" : null,
             ActorSystem = system,
-            EnqueueAsync = (command, kind) =>
-                Sender!.Inboxes.EnqueueAsync(command, id: null, kind.Options, CancellationToken.None),
+            Ended = SystemOrchestrators.Of(system).Ended,
         };
+        if (_setting.Options.CallTransport is { } open)
+        {
+            _setting.Entities.Remote = new RemoteCalls(_setting, open);
+        }
+
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
         Sender = new MessageSender(
@@ -182,6 +208,12 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _stop?.Dispose();
+        _setting?.FailureLines.Summarize();
+        if (_root is not null && _setting!.Entities.Remote is { } remote)
+        {
+            await remote.DisposeAsync().ConfigureAwait(false);
+        }
+
         if (_setting is { Options.OwnsEtcd: true })
         {
             await _setting.Etcd.DisposeAsync().ConfigureAwait(false);
@@ -271,6 +303,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
             : $"{Environment.MachineName}-{Environment.ProcessId}-{seed:x}";
         ILoggerFactory logs = _services?.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
         IEtcdClient etcd = options.Etcd?.Invoke(_services) ?? _services!.GetRequiredService<IEtcdClient>();
+        options.Client = etcd;
         return new OrchestratorSetting
         {
             Name = Name,

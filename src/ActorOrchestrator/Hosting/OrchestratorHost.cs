@@ -31,6 +31,7 @@ internal sealed class OrchestratorHost(IServiceProvider services, OrchestratorDi
         foreach (Orchestrator orchestrator in all)
         {
             await orchestrator.CheckStoreAsync(cancellationToken).ConfigureAwait(false);
+            await orchestrator.CheckKindsAsync(_system).ConfigureAwait(false);
         }
 
         foreach (Orchestrator orchestrator in all)

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
@@ -24,8 +25,9 @@ internal sealed class OrchestratorKeys
             .Where(kind => kind.Entities is not null)
             .Select(kind => $"{specs}{IdText.Escape(kind.Name)}/");
         _reserved = setting.Reserved;
-        _data = [specs, jobs.CheckpointsPrefix, jobs.Inbox.All.Text, jobs.Inbox.Entities];
-        _rewrittenAtStart = [jobs.Inbox.EntityLayout(kind: ""), .. partitions];
+        var entities = new EntityInboxKeys(jobs.Inbox.Root);
+        _data = [specs, jobs.CheckpointsPrefix, jobs.Inbox.All.Text, entities.Entities];
+        _rewrittenAtStart = [entities.EntityLayout(kind: ""), .. partitions];
     }
 
     /// <summary>None contains another.</summary>

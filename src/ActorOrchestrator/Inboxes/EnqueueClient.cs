@@ -13,17 +13,30 @@ namespace ActorOrchestrator.Inboxes;
 /// request that is sent again after a lost answer that it was applied. <see cref="IdExpiryClient"/> deletes it.
 /// </remarks>
 internal sealed class EnqueueClient(
-    ICommitStore store, IInboxLayout layout, TimeProvider time, OrchestratorOptions limits,
+    ICommitStore store, IDestination destination, StoreSpace space, TimeProvider time,
     TaskCreationOptions continuations)
 {
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
-    private const double MaxShareForExistingEntities = 0.9;
 
-    private readonly InboxGate _gate = new(store, layout, time, limits.Advanced.TotalInboxLimit, continuations);
     private long _requests;
+
+    public InboxKeys Keys => destination.Keys;
 
     private GroupCommitter<Part> Committer => field ?? LazyInitializer.EnsureInitialized(
         ref field!, () => new GroupCommitter<Part>(AttemptAsync) { CheckRoom = CheckRoom });
+
+    public static EnqueueClient ForJobs(
+        ICommitStore store, IInboxLayout layout, TimeProvider time, OrchestratorOptions limits,
+        TaskCreationOptions continuations)
+    {
+        var space = new StoreSpace(store, layout.Inbox, time, limits.Advanced.AssumedQuotaBytes);
+        var gate = new InboxGate(store, layout, space, time, limits.Advanced.TotalInboxLimit, continuations);
+        return new EnqueueClient(store, gate, space, time, continuations);
+    }
+
+    /// <summary>A sender to other inboxes in the same store.</summary>
+    public EnqueueClient For(Func<ICommitStore, StoreSpace, IDestination> other) =>
+        new(store, other(store, space), space, time, continuations);
 
     /// <param name="message">A command or a reminder.</param>
     /// <param name="options">Of the job's kind.</param>
@@ -34,7 +47,7 @@ internal sealed class EnqueueClient(
     public Task<bool> SendAsync(
         OutgoingMessage message, JobOptions options, KeyValue? revived, CancellationToken cancel)
     {
-        string? retriedId = revived is null ? null : StoredMessage.Of(layout.Inbox, revived).Header?.Id;
+        string? retriedId = revived is null ? null : StoredMessage.Of(Keys, revived).Id;
         string seenName = retriedId is null
             ? InboxKeys.SeenName(message.Id, message.Stamp)
             : InboxKeys.SeenNameOfRetry(retriedId, message.Stamp);
@@ -42,10 +55,9 @@ internal sealed class EnqueueClient(
         var part = new Part(message, options, revived, new TaskCompletionSource<bool>(continuations), cancel)
         {
             SeenName = seenName,
-            SeenKey = layout.Inbox.Seen(message.To, seenName),
-            HasId = message.Reminder is null && (message.IsCall || (message.Id ?? retriedId) is not null),
-            PointerKey = message.Reminder is { } name ? layout.Inbox.ReminderPointer(message.To, name) : null,
-            FullKey = revived is null ? layout.Inbox.FullMarker(message) : null,
+            SeenKey = Keys.Seen(message.To, seenName),
+            HasId = message.IsCall || (message.Id ?? retriedId) is not null,
+            PointerKey = message.Reminder is { } name ? Keys.ReminderPointer(message.To, name) : null,
         };
         Exception? refusal = Committer.Add(part);
         return refusal is null ? part.Done.Task.WaitAsync(cancel) : Task.FromException<bool>(refusal);
@@ -73,59 +85,50 @@ internal sealed class EnqueueClient(
 
     private async Task PrepareAsync(List<Part> parts)
     {
-        List<InboxDemand> demands = [];
-        foreach (IGrouping<JobAddress, Part> same in parts.GroupBy(part => part.Message.To))
+        IGrouping<JobAddress, Part>[] inboxes = [.. parts.GroupBy(part => part.Message.To)];
+        InboxDemand[] demands = Array.ConvertAll(inboxes, same => same.First().Demand with
         {
-            var demand = new InboxDemand(same.Key, same.Sum(part => part.Unreserved), same.First().Options.InboxLimit)
+            Weight = same.Sum(part => part.Unreserved),
+            Reminders = same.Count(part => part.Message.Reminder is not null),
+            Messages = [.. same.Where(part => part.Unreserved > 0).Select(part => part.Message)],
+        });
+        IInboxTarget[] targets = await destination.PrepareAsync(demands).ConfigureAwait(false);
+        foreach ((IGrouping<JobAddress, Part> same, IInboxTarget target) in inboxes.Zip(targets))
+        {
+            foreach (Part part in same)
             {
-                Reminders = same.Count(part => part.Message.Reminder is not null),
-            };
-            demands.Add(demand);
+                Reserve(part, target);
+            }
+        }
+    }
+
+    private static void Reserve(Part part, IInboxTarget target)
+    {
+        part.Target = target;
+        if (target.FindAbsence(isOwn: false) is { } absence)
+        {
+            part.Done.TrySetException(absence);
+            return;
         }
 
-        Dictionary<JobAddress, InboxTail?> tails = await _gate.PrepareAsync(demands).ConfigureAwait(false);
-        await _gate.CheckSpaceAsync(limits.Advanced.AssumedQuotaBytes).ConfigureAwait(false);
-        foreach (Part part in parts)
+        part.Refusal = target.TryReserve(part.Demand);
+        if (part.Refusal is null)
         {
-            JobAddress path = part.Message.To;
-            part.Tail = tails[path];
-            if (part.Tail is null or { IsDeleted: true })
-            {
-                part.Done.TrySetException(part.Tail is null ? InboxGate.NoSuchJob(path) : InboxGate.BeingDeleted(path));
-                continue;
-            }
-
-            part.Refusal = InboxGate.FindOversized(path, part.Unreserved, part.Options.InboxLimit);
-            part.Refusal ??= _gate.TryReserve(new InboxDemand(path, part.Unreserved, part.Options.InboxLimit)
-            {
-                Reminders = part.Message.Reminder is null ? 0 : 1,
-                MaxStoreShare = path.IsEntities ? MaxShareForExistingEntities : StoreUsage.NearlyFullShare,
-            });
-            if (part.FullKey is not null && _gate.IsStoreNearlyFull)
-            {
-                part.RequiredRecord = layout.Inbox.EntityRecord(path.Kind, part.Message.Entity!);
-            }
-
-            if (part.Refusal is not null && part.Message is { Id: null, Reminder: null })
-            {
-                part.Done.TrySetException(part.Refusal);
-            }
-            else if (part.Refusal is null)
-            {
-                part.Unreserved = 0;
-            }
+            part.Unreserved = 0;
+        }
+        else if (part.Message is { Id: null, Reminder: null })
+        {
+            part.Done.TrySetException(part.Refusal);
         }
     }
 
     private async Task CommitAsync(List<Part> parts)
     {
+        var batch = new TxnBatch();
         var request = new TxnRequest();
-        HashSet<string> closed = new(StringComparer.Ordinal);
         foreach (Part part in parts)
         {
-            JobAddress path = part.Message.To;
-            part.ClosesSegment = !part.OnlyLooks && _gate.IsSegmentFull(path) && closed.Add(path);
-            request.Success.Add(Op.Txn(part.OnlyLooks ? LookFor(part) : RequestOf(part)));
+            request.Success.Add(Op.Txn(part.OnlyLooks ? LookFor(part) : RequestOf(part, batch)));
         }
 
         DateTimeOffset now = time.GetUtcNow();
@@ -134,7 +137,7 @@ internal sealed class EnqueueClient(
         {
             // This also makes etcd enforce its quota, for which it looks at the puts at the top of a request.
             string name = FormattableString.Invariant($"{parts[0].Message.Stamp}-{++_requests:x}");
-            request.Success.Add(RememberedId.PutRecord(layout.Inbox, name, ids));
+            request.Success.Add(RememberedId.PutRecord(Keys, name, ids));
         }
 
         if (parts.Count > 0)
@@ -150,7 +153,7 @@ internal sealed class EnqueueClient(
     // A full inbox must not refuse what adds nothing: a repeated id, or a reminder that replaces another.
     private static TxnRequest LookFor(Part part) => new() { Success = { Op.Get(part.PointerKey ?? part.SeenKey) } };
 
-    private TxnRequest RequestOf(Part part)
+    private TxnRequest RequestOf(Part part, TxnBatch batch)
     {
         OutgoingMessage message = part.Message;
         var seen = KeyRange.Single(part.SeenKey);
@@ -165,29 +168,13 @@ internal sealed class EnqueueClient(
         if (part.ReadsGuards)
         {
             request.Failure.Add(Op.Get(seen));
-            ByteString receiver = part.FullKey is null ? part.Tail!.SpecKey : ByteString.CopyFromUtf8(part.FullKey);
-            if (!receiver.IsEmpty)
-            {
-                request.Failure.Add(Op.Get(new RangeRequest { Key = receiver, KeysOnly = true }));
-            }
         }
 
-        if (part.FullKey is not null)
-        {
-            request.Compare.Add(Guard.IsAbsent(part.FullKey));
-        }
-
-        if (part.RequiredRecord is { } record)
-        {
-            request.Compare.Add(Guard.CreateRevision(KeyRange.Single(record)).NotEqualTo(0));
-            request.Failure.Add(TxnParts.Read(EtcdKey.Of(record)));
-        }
-
-        var txn = new InboxTxn(layout.Inbox, request);
-        txn.RequireTail(part.Tail!, part.ClosesSegment);
+        part.OnApplied = part.Target!.Require(request, [message], batch, part.ReadsGuards);
+        var txn = new InboxTxn(Keys, request);
         if (message.Reminder is null)
         {
-            txn.AddCommand(message, part.Tail!.Segment);
+            txn.Add(message, part.EntryName);
         }
         else
         {
@@ -198,7 +185,7 @@ internal sealed class EnqueueClient(
         {
             request.Compare.Add(Guard.ModRevision(KeyRange.Single(dead.Key)).EqualTo(dead.ModRevision));
             request.Failure.Add(Op.Get(new RangeRequest { Key = dead.Key, KeysOnly = true }));
-            txn.Remove(message.To, layout.Inbox.Parse(dead.Key.ToStringUtf8())!.Value.Name);
+            txn.Remove(message.To, Keys.Parse(dead.Key.ToStringUtf8())!.Value.Name);
         }
 
         return request;
@@ -206,14 +193,9 @@ internal sealed class EnqueueClient(
 
     private void Settle(Part part, TxnResponse response)
     {
-        JobAddress path = part.Message.To;
         if (response.Succeeded && !part.OnlyLooks)
         {
-            if (part.ClosesSegment)
-            {
-                _gate.OnSegmentClosed(path, part.Tail!);
-            }
-
+            part.OnApplied?.Invoke();
             part.Done.TrySetResult(true);
             return;
         }
@@ -222,51 +204,50 @@ internal sealed class EnqueueClient(
         if (!part.ReadsGuards && !part.OnlyLooks)
         {
             part.ReadsGuards = true;
-            _gate.OnGuardsFailed([(path, part.Tail!)], found, isExplained: true);
-            return;
+            part.Target!.Learn(found);
         }
+        else if (FindRepetition(part, found) is { } isOwnEntry)
+        {
+            part.Done.TrySetResult(isOwnEntry);
+        }
+        else if (part.OnlyLooks)
+        {
+            SettleWithoutRoom(part, found);
+        }
+        else if (part.Target!.FindRefusal([part.Message], found) is { } refusal)
+        {
+            part.Done.TrySetException(refusal);
+        }
+        else if (IsDeadLetterGone(part, found))
+        {
+            part.Done.TrySetResult(false);
+        }
+        else
+        {
+            PrepareNextAttempt(part, found);
+        }
+    }
 
-        // Release 0.3.0 deletes a job without its ids, and those do not count for a later job.
-        bool isSameJob = part.OnlyLooks || path.IsEntities
-            || found.GetValueOrDefault(part.Tail!.SpecKey.ToStringUtf8())?.CreateRevision == part.Tail.SpecCreated;
+    /// <returns>Null if the id is free. Otherwise whether an earlier attempt of this part has taken it.</returns>
+    private static bool? FindRepetition(Part part, Dictionary<string, KeyValue> found)
+    {
         string? holder = found.GetValueOrDefault(part.SeenKey)?.Value.ToStringUtf8();
         if (holder is null)
         {
             part.FailedEntry = null;
-        }
-        else if (isSameJob && !holder.Equals(part.FailedEntry, StringComparison.Ordinal))
-        {
-            part.Done.TrySetResult(holder.EndsWith(part.Message.Stamp, StringComparison.Ordinal));
-            return;
+            return null;
         }
 
-        if (part.FindRefusalOfEntity(found) is { } refusal)
-        {
-            part.Done.TrySetException(refusal);
-            return;
-        }
+        bool isReleased = holder.Equals(part.FailedEntry, StringComparison.Ordinal);
+        bool isSameReceiver = part.OnlyLooks || part.Target!.HasSameReceiver(found);
+        return isSameReceiver && !isReleased ? holder.EndsWith(part.Message.Stamp, StringComparison.Ordinal) : null;
+    }
 
-        if (part.Revived is { } dead
-            && found.GetValueOrDefault(dead.Key.ToStringUtf8())?.ModRevision != dead.ModRevision)
-        {
-            part.Done.TrySetResult(false);
-            return;
-        }
-
-        string? expected = part.Replaced;
-        part.Replaced = part.PointerKey is { } pointer ? found.GetValueOrDefault(pointer)?.Value.ToStringUtf8() : null;
-        if (part.Revived is { } revived && part.Replaced is { } named
-            && !named.Equals(StoredMessage.Of(layout.Inbox, revived).Name, StringComparison.Ordinal))
-        {
-            // Release 0.4.0 replaces a reminder without removing its dead letter.
-            part.Done.TrySetResult(false);
-        }
-        else if (!part.OnlyLooks)
-        {
-            bool isExplained = !string.Equals(expected, part.Replaced, StringComparison.Ordinal);
-            _gate.OnGuardsFailed([(path, part.Tail!)], found, isExplained);
-        }
-        else if (part.Replaced is null || InboxKeys.WeightOf(part.Replaced) < part.Message.Weight)
+    // A reminder that replaces one of at least its weight needs no room.
+    private static void SettleWithoutRoom(Part part, Dictionary<string, KeyValue> found)
+    {
+        part.Replaced = part.FindReminder(found);
+        if (part.Replaced is null || InboxKeys.WeightOf(part.Replaced) < part.Message.Weight)
         {
             part.Done.TrySetException(part.Refusal!);
         }
@@ -274,6 +255,30 @@ internal sealed class EnqueueClient(
         {
             part.Unreserved = 0;
         }
+    }
+
+    private static void PrepareNextAttempt(Part part, Dictionary<string, KeyValue> found)
+    {
+        string? reminder = part.FindReminder(found);
+        bool hasReminderChanged = !string.Equals(reminder, part.Replaced, StringComparison.Ordinal);
+        part.Replaced = reminder;
+        if (!part.Target!.Learn(found) && !hasReminderChanged)
+        {
+            part.Target.Forget();
+        }
+    }
+
+    private bool IsDeadLetterGone(Part part, Dictionary<string, KeyValue> found)
+    {
+        if (part.Revived is not { } dead)
+        {
+            return false;
+        }
+
+        // Release 0.4.0 replaces a reminder without removing its dead letter.
+        bool isReplaced = part.FindReminder(found) is { } named
+            && !named.Equals(StoredMessage.Of(Keys, dead).Name, StringComparison.Ordinal);
+        return isReplaced || found.GetValueOrDefault(dead.Key.ToStringUtf8())?.ModRevision != dead.ModRevision;
     }
 
     private sealed record Part(
@@ -287,16 +292,13 @@ internal sealed class EnqueueClient(
         public required bool HasId { get; init; }
 
         /// <summary>The entry for which its id is kept; null if it has no id.</summary>
-        public string? Entry => HasId ? InboxKeys.CommandName(Message, Tail!.Segment) : null;
+        public string? Entry => HasId ? EntryName : null;
+
+        public string EntryName =>
+            Message.Reminder is null ? Target!.NameOf(Message) : InboxKeys.ReminderName(Message.DueAt, Message.Stamp);
 
         /// <summary>The key that has the reminder's name; null for a command.</summary>
         public required string? PointerKey { get; init; }
-
-        /// <summary>The marker of a full inbox. Null unless it is a new command for an entity.</summary>
-        public required string? FullKey { get; init; }
-
-        /// <summary>The key of its entity, if the store has no room for new ones.</summary>
-        public string? RequiredRecord { get; set; }
 
         /// <summary>The value that the key of its id must have; null if that must not exist.</summary>
         public string? FailedEntry { get; set; } = Message.FailedEntry;
@@ -313,11 +315,11 @@ internal sealed class EnqueueClient(
         public bool IsInFlight { get; set; }
 
         /// <summary>The weight for which it still needs room. A dead letter has its room.</summary>
-        public int Unreserved { get; set; } = Revived is null && !Message.IsExempt ? Message.Weight : 0;
+        public int Unreserved { get; set; } = Message.IsExempt ? 0 : Message.Weight;
 
-        public InboxTail? Tail { get; set; }
+        public IInboxTarget? Target { get; set; }
 
-        public bool ClosesSegment { get; set; }
+        public Action? OnApplied { get; set; }
 
         /// <summary>Whether a failure shows which guard has failed. etcd's work grows with the branch that is not taken
         /// too, so the first attempt of a command shows only the usual cause: a closed segment.</summary>
@@ -329,24 +331,27 @@ internal sealed class EnqueueClient(
         /// <summary>Why there is no room for it; null if there is.</summary>
         public JobException? Refusal { get; set; }
 
+        public InboxDemand Demand => new(Message.To, Unreserved, Options.InboxLimit, DemandSource.Outside)
+        {
+            Reminders = Message.Reminder is null ? 0 : 1,
+            Messages = Unreserved > 0 ? [Message] : [],
+        };
+
         public bool OnlyLooks => Refusal is not null;
 
-        public JobException? FindRefusalOfEntity(Dictionary<string, KeyValue> found)
-        {
-            if (FullKey is not null && found.ContainsKey(FullKey))
-            {
-                return InboxGate.FullEntity(Message);
-            }
-
-            bool isNew = !OnlyLooks && RequiredRecord is not null && !found.ContainsKey(RequiredRecord);
-            return isNew ? InboxGate.NoRoomForEntity(Message) : null;
-        }
+        public string? FindReminder(Dictionary<string, KeyValue> found) =>
+            PointerKey is null ? null : found.GetValueOrDefault(PointerKey)?.Value.ToStringUtf8();
 
         public RememberedId RememberedFrom(DateTimeOffset now)
         {
-            // Without an id, the key must only outlast the repetitions of one request.
-            DateTimeOffset end = Message.Id is null ? now : now + Options.DuplicateWindow;
-            return new RememberedId(Message.To, SeenName, Entry, end.ToUnixTimeSeconds() + RememberedId.SlackSeconds);
+            // Unless the key is all that remembers an id, it must only outlast the repetitions of one request.
+            bool isOnlyMemory = Message.Id is not null && !Target!.RemembersIdOf(Message);
+            TimeSpan window = Options.ExplicitDuplicateWindow ?? Message.RepeatWindow ?? Options.DuplicateWindow;
+            DateTimeOffset end = isOnlyMemory ? now + window : now;
+            return new RememberedId(Message.To, SeenName, Entry, end.ToUnixTimeSeconds() + RememberedId.SlackSeconds)
+            {
+                Hold = Message.Hold,
+            };
         }
 
         public void Fail(Exception failure)

@@ -15,6 +15,9 @@ internal interface IInboxLayout
     /// </summary>
     EtcdKey ReceiverKey(JobAddress address);
 
+    /// <summary>The key that fences the commits of the receiver's owner.</summary>
+    EtcdKey ClaimKey(JobAddress address);
+
     bool IsBeingDeleted(KeyState receiver);
 
     /// <summary>False if the receiver is paused or has ended, so that its commands would pile up.</summary>

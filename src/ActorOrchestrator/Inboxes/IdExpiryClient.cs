@@ -1,18 +1,24 @@
 using System.Security.Cryptography;
 using System.Text;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Deletes the ids of commands whose time has passed. Each delete has its own guards, so two processes may do
 /// this at once.</summary>
-internal sealed class IdExpiryClient(ICommitStore store, InboxKeys keys)
+/// <param name="others">The keys of the inboxes that are not those of jobs.</param>
+internal sealed class IdExpiryClient(ICommitStore store, InboxKeys keys, params InboxKeys[] others)
 {
     private const int RecordsPerPage = 100;
     private const int IdsPerRequest = 100;
+
+    // Each takes up to three of the 128 operations of a request.
+    private const int HoldsPerRequest = 40;
 
     /// <param name="now">The time of day.</param>
     /// <param name="maxRevision">Newer records stay, whatever the clocks say: their request may still be repeated.
@@ -66,14 +72,62 @@ internal sealed class IdExpiryClient(ICommitStore store, InboxKeys keys)
             select (record, id);
         foreach ((Record Record, RememberedId Id)[] chunk in due.Chunk(IdsPerRequest))
         {
-            TxnResponse answer = await SendAsync(chunk.Select(one => one.Id.Forget(keys))).ConfigureAwait(false);
-            foreach (((Record record, RememberedId id), ResponseOp result) in chunk.Zip(answer.Responses))
+            HashSet<IdHold> holding = await FindHoldingAsync(chunk.Select(one => one.Id.Hold)).ConfigureAwait(false);
+            ILookup<bool, (Record Record, RememberedId Id)> isHeld =
+                chunk.ToLookup(one => one.Id.Hold is { } hold && holding.Contains(hold));
+            foreach ((Record record, RememberedId id) in isHeld[true])
+            {
+                record.Kept.Add(id.Postponed(now));
+            }
+
+            TxnResponse answer = await SendAsync(isHeld[false].Select(one => Forget(one.Id))).ConfigureAwait(false);
+            foreach (((Record record, RememberedId id), ResponseOp result) in isHeld[false].Zip(answer.Responses))
             {
                 if (RememberedId.IsWaiting(result))
                 {
                     record.Kept.Add(id.Postponed(now));
                 }
             }
+        }
+    }
+
+    private RequestOp Forget(RememberedId id) =>
+        id.Forget(Array.Find(others, family => family.Has(JobAddress.FromPath(id.Job))) ?? keys);
+
+    // Work that is over does not begin again, so the deletes need no guard for it.
+    private async Task<HashSet<IdHold>> FindHoldingAsync(IEnumerable<IdHold?> holds)
+    {
+        // The ids of one batch of a feed have equal holds, which are read once.
+        ILookup<string, IdHold> equal = holds.OfType<IdHold>()
+            .ToLookup(hold => $"{hold.Keys[0]} {hold.Text} {hold.Below}", StringComparer.Ordinal);
+        HashSet<IdHold> holding = [];
+        foreach (IGrouping<string, IdHold>[] some in equal.Chunk(HoldsPerRequest))
+        {
+            bool[] results = await CheckAsync([.. some.Select(same => same.First())]).ConfigureAwait(false);
+            holding.UnionWith(some.Where((_, index) => results[index]).SelectMany(same => same));
+        }
+
+        return holding;
+    }
+
+    private async Task<bool[]> CheckAsync(IdHold[] holds)
+    {
+        try
+        {
+            TxnResponse read = await SendAsync(holds.SelectMany(hold => hold.Reads())).ConfigureAwait(false);
+            Queue<RangeResponse> found = new(read.Responses.Select(response => response.ResponseRange));
+            return Array.ConvertAll(holds, hold => hold.Holds(Array.ConvertAll(hold.Keys, _ => found.Dequeue())));
+        }
+        catch (EtcdException denied) when (denied.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            // The sender has another login. Nobody here can ever see its work end, so only the window applies.
+            if (holds.Length == 1)
+            {
+                return [false];
+            }
+
+            bool[] first = await CheckAsync(holds[..1]).ConfigureAwait(false);
+            return [.. first, .. await CheckAsync(holds[1..]).ConfigureAwait(false)];
         }
     }
 

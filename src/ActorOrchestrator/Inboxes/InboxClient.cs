@@ -26,7 +26,7 @@ internal sealed class InboxClient(
         (InboxKeys.DeadLetters, InboxEntryState.DeadLetter),
     ];
 
-    public InboxRepairClient Repairs { get; } = new(etcd, layout, time, encoder, sender);
+    public InboxRepairClient Repairs => new(this, etcd, layout);
 
     public EnqueueClient Sender => sender;
 
@@ -38,18 +38,23 @@ internal sealed class InboxClient(
 
     public InboxKeys Keys => layout.Inbox;
 
+    public IInboxLayout Layout => layout;
+
+    public TaskCreationOptions Continuations { get; private init; }
+
     public static InboxClient Create(
         IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, OrchestratorOptions limits,
         TaskCreationOptions continuations, ReleaseClient release)
     {
         var store = new EtcdCommitStore(etcd) { Release = release };
-        var sender = new EnqueueClient(store, layout, time, limits, continuations);
-        return new InboxClient(etcd, layout, time, encoder, sender);
+        var sender = EnqueueClient.ForJobs(store, layout, time, limits, continuations);
+        return new InboxClient(etcd, layout, time, encoder, sender) { Continuations = continuations };
     }
 
     public Task<bool> EnqueueAsync(Envelope command, string? id, JobOptions options, CancellationToken cancel)
     {
         OutgoingMessage message = encoder.Command(command, id, time.GetUtcNow(), System.Diagnostics.Activity.Current);
+        message = message with { Hold = RetriedWork.HoldOf(id), RepeatWindow = RetriedWork.RepeatWindowOf(id) };
         return sender.SendAsync(message, options, revived: null, cancel);
     }
 

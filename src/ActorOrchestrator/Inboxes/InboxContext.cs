@@ -12,16 +12,19 @@ internal sealed class InboxContext(LoopContext loop, ICommitStore store, IInboxL
     // Jobs must be able to work off a backlog that has filled the inboxes, so they may exceed what others may.
     private const long HeadroomOfSaves = 2;
 
+    private readonly InboxGate _jobs = new(
+        store, layout,
+        new StoreSpace(store, layout.Inbox, loop.Setting.Time, loop.Setting.Options.Advanced.AssumedQuotaBytes),
+        loop.Setting.Time, HeadroomOfSaves * loop.Setting.Options.Advanced.TotalInboxLimit, loop.Setting.Continuations);
+
     public LoopContext Loop => loop;
 
     public InboxKeys Keys { get; } = layout.Inbox;
 
     public InboxAlarms? Alarms => alarms;
 
-    /// <summary>For the commands and reminders of saves.</summary>
-    public InboxGate Gate { get; } = new(
-        store, layout, loop.Setting.Time, HeadroomOfSaves * loop.Setting.Options.Advanced.TotalInboxLimit,
-        loop.Setting.Continuations);
+    /// <summary>The inboxes to which saves can send besides those of jobs.</summary>
+    public IDestination[] OtherDestinations { get; init; } = [];
 
     /// <summary>Only the test kit replaces them, because it learns of message types while it runs.</summary>
     public Envelopes Codecs { get; set; } = loop.Setting.Envelopes;
@@ -36,14 +39,9 @@ internal sealed class InboxContext(LoopContext loop, ICommitStore store, IInboxL
     }
 
     /// <summary>The weight up to which saves may fill an inbox.</summary>
-    public long LimitOf(JobAddress receiver) => HeadroomOfSaves * KindOf(receiver).Options.InboxLimit;
+    public long LimitOf(JobAddress receiver) =>
+        HeadroomOfSaves * ChangeEncoder.KindOf(receiver.Kind, loop.Setting.Options.Jobs).Options.InboxLimit;
 
-    /// <summary>A job could create entities until the store is full. A partition only continues accepted work.
-    /// </summary>
-    public double? MaxStoreShareOf(JobAddress sender, JobAddress receiver) =>
-        receiver.IsEntities && !loop.Setting.Options.Jobs.Exists(kind => kind.IsPartition(sender))
-            ? StoreUsage.NearlyFullShare
-            : null;
-
-    private JobKind KindOf(JobAddress job) => ChangeEncoder.KindOf(job.Kind, loop.Setting.Options.Jobs);
+    public IDestination DestinationOf(JobAddress receiver) =>
+        Array.Find(OtherDestinations, other => other.Keys.Has(receiver)) ?? _jobs;
 }

@@ -12,14 +12,9 @@ namespace ActorOrchestrator.Inboxes;
 /// <param name="totalLimit">The weight that all inboxes together may have.</param>
 /// <param name="continuations">Where callers continue.</param>
 internal sealed class InboxGate(
-    ICommitStore store, IInboxLayout layout, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
+    ICommitStore store, IInboxLayout layout, StoreSpace space, TimeProvider time, long totalLimit,
+    TaskCreationOptions continuations) : IDestination
 {
-    private const string Weights = "A message above 1 KiB counts as 4, 16 or 64.";
-    private const string StoreFull =
-        "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints. Handled "
-        + "commands stay in its history: start etcd with --auto-compaction-retention=5m, or run ao store "
-        + "reclaim. If it is older than 3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
-
     private const int MaxTargets = 100_000;
     private const int SegmentWeight = 32;
 
@@ -27,22 +22,16 @@ internal sealed class InboxGate(
     private readonly SharedTxnClient _shared = new(store, layout.PutMarker, continuations);
     private readonly Dictionary<string, Target> _targets = new(StringComparer.Ordinal);
     private readonly Allowance _total = new();
-    private readonly SpaceEstimate _space = new();
     private Task _totalCount = Task.CompletedTask;
 
-    /// <summary>As of the last <see cref="CheckSpaceAsync"/>.</summary>
-    public bool IsStoreNearlyFull => _space.IsNearlyFull;
+    public InboxKeys Keys => layout.Inbox;
 
     private TimeSpan Now => time.GetElapsedTime(0);
 
     // Then each count of all inboxes is both expensive and soon used up.
     private bool IsCrowded => _total.Counted >= totalLimit * 4 / 5;
 
-    /// <summary>Learns what <see cref="TryReserve"/> needs.</summary>
-    /// <param name="demands">One for each job.</param>
-    /// <returns>The tails of those jobs; null for one that does not exist.</returns>
-    /// <exception cref="EtcdException">They could not be read.</exception>
-    public async Task<Dictionary<JobAddress, InboxTail?>> PrepareAsync(IReadOnlyList<InboxDemand> demands)
+    public async Task<IInboxTarget[]> PrepareAsync(IReadOnlyList<InboxDemand> demands)
     {
         int weight = demands.Sum(demand => demand.Weight);
         await CountTotalIfAsync(weight, () => !IsCrowded).ConfigureAwait(false);
@@ -50,38 +39,12 @@ internal sealed class InboxGate(
         InboxTail?[] tails =
             await Task.WhenAll(demands.Select(one => FindTailAsync(one, weight))).ConfigureAwait(false);
         await CountTotalIfAsync(weight, () => IsCrowded && !demands.All(IsExempt)).ConfigureAwait(false);
-        return demands.Zip(tails).ToDictionary(pair => pair.First.Path, pair => pair.Second);
-    }
-
-    /// <summary>Asks how full etcd is, if that is due, for <see cref="InboxDemand.MaxStoreShare"/>.</summary>
-    /// <param name="assumedQuotaBytes">For an etcd that does not report its quota.</param>
-    public async ValueTask CheckSpaceAsync(long assumedQuotaBytes)
-    {
-        lock (_lock)
+        if (demands.Any(demand => demand.Source is DemandSource.Outside))
         {
-            if (!_space.NeedsCheck(Now))
-            {
-                return;
-            }
+            await space.CheckAsync().ConfigureAwait(false);
         }
 
-        StoreUsage? usage = null;
-        try
-        {
-            StatusResponse status = await store.StatusAsync().ConfigureAwait(false);
-
-            var quota = new StoreQuota(store, layout.Inbox.Quota, assumedQuotaBytes);
-            usage = await quota.UsageOfAsync(status).ConfigureAwait(false);
-        }
-        catch (EtcdException)
-        {
-            // Some releases tell their status only to root, and an outage shows in the write. The limits still hold.
-        }
-
-        lock (_lock)
-        {
-            _space.OnChecked(usage, Now);
-        }
+        return [.. demands.Zip(tails, (demand, tail) => new JobTarget(this, demand, tail))];
     }
 
     /// <returns>Null if the weight is reserved, and otherwise why it is not.</returns>
@@ -97,14 +60,11 @@ internal sealed class InboxGate(
             }
 
             target.Allowance.Spend(weight);
-            if (!demand.Path.IsEntities)
-            {
-                _total.Spend(weight);
-                target.SegmentUse += weight;
-            }
+            _total.Spend(weight);
+            target.SegmentUse += weight;
 
             target.AddedReminders += demand.Reminders;
-            _space.Spend(demand);
+            space.Spend(weight, mayWriteState: false);
             return null;
         }
     }
@@ -114,36 +74,29 @@ internal sealed class InboxGate(
     {
         lock (_lock)
         {
-            return !path.IsEntities && TargetOf(path).SegmentUse >= SegmentWeight;
+            return TargetOf(path).SegmentUse >= SegmentWeight;
         }
     }
 
-    public void OnSegmentClosed(JobAddress path, InboxTail closed) => Advance(path, closed, closed.Segment + 1);
-
-    /// <summary>A transaction that required tails has failed.</summary>
-    /// <param name="required">By the paths of their jobs.</param>
-    /// <param name="found">What it has read.</param>
-    /// <param name="isExplained">Whether another of its guards is known to have failed.</param>
-    public void OnGuardsFailed(
-        List<(JobAddress Path, InboxTail Tail)> required, Dictionary<string, KeyValue> found, bool isExplained)
+    /// <summary>The segment that was seen is closed.</summary>
+    public void Advance(JobAddress path, InboxTail seen, long segment)
     {
-        foreach ((JobAddress path, InboxTail tail) in required)
+        lock (_lock)
         {
-            long segment = found.GetValueOrDefault(layout.Inbox.Tail(path))?.Version ?? 0;
-            if (segment > tail.Segment)
+            Target target = TargetOf(path);
+            if (target.Tail == seen)
             {
-                isExplained = true;
-                Advance(path, tail, segment);
+                (target.Tail, target.SegmentUse) = (seen with { Segment = segment }, 0);
             }
         }
+    }
 
-        if (!isExplained)
+    /// <summary>The job may have changed, be gone or be another one, or etcd was restored.</summary>
+    public void Forget(JobAddress path)
+    {
+        lock (_lock)
         {
-            // One of the jobs has changed, is gone or is another one, or etcd was restored.
-            lock (_lock)
-            {
-                required.ForEach(one => TargetOf(one.Path).Tail = null);
-            }
+            TargetOf(path).Tail = null;
         }
     }
 
@@ -154,62 +107,32 @@ internal sealed class InboxGate(
     public static JobException BeingDeleted(JobAddress path) =>
         new("AO-JOB-0301", $"The job {path.Kind}/{path.Id} is being deleted.");
 
-    /// <returns>Null if the message fits into an empty inbox.</returns>
-    public static JobException? FindOversized(JobAddress path, int weight, long limit)
-    {
-        string option = path.IsEntities ? "BacklogLimit" : "InboxLimit";
-        return weight <= limit ? null : new JobException(
-            "AO-JOB-0302", $"The message counts as {weight}, and the {option} of {path.Kind} is {limit}. {Weights}");
-    }
-
-    public static JobException FullEntity(OutgoingMessage message) =>
-        new("AO-JOB-0330", $"The inbox of {message.To.Kind}/{message.Entity} has reached its limit (InboxLimit).");
-
-    public static JobException NoRoomForEntity(OutgoingMessage message) =>
-        new("AO-JOB-0330", $"There is no room for the new entity {message.To.Kind}/{message.Entity}: {StoreFull}");
-
     // Of several that await one task, all but the first continue on the thread pool, and so would leave a simulation.
-    private static Task Join(Task shared) => shared.ContinueWith(
+    public static Task Join(Task shared) => shared.ContinueWith(
         static done => done, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
         TaskScheduler.Default).Unwrap();
-
-    private static long WeightOf(IEnumerable<ResponseOp> counts) =>
-        counts.Zip([2, .. InboxKeys.LargeWeights], (count, weight) => count.ResponseRange.Count * (weight - 1)).Sum();
-
-    private static RequestOp CountWithFirstKey(KeyRange range) =>
-        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, KeysOnly = true, Limit = 1 });
-
-    // A large entry is counted once among all entries, and for the rest of its weight by its marker.
-    private IEnumerable<RequestOp> Counts(string? path) =>
-    [
-        path is null ? TxnParts.Count(layout.Inbox.All.Range) : CountWithFirstKey(layout.Inbox.Entries(path)),
-        .. InboxKeys.LargeWeights.Select(weight => TxnParts.Count(layout.Inbox.WeightMarkers(weight, path))),
-    ];
 
     private bool IsExempt(InboxDemand demand)
     {
         Target target = TargetOf(demand.Path);
-        return demand.Weight == 0 || demand.Path.IsEntities
-            || demand.IsExempt(target.KeepsUp, target.Reminders + target.AddedReminders);
+        return demand.Weight == 0 || demand.IsExempt(target.KeepsUp, target.Reminders + target.AddedReminders);
     }
 
     private string? WhyFull(InboxDemand demand, Target target)
     {
-        (JobAddress path, int weight, long limit) = demand;
+        (JobAddress path, int weight, long limit, DemandSource source) = demand;
         if (!target.Allowance.HasRoom(weight, limit))
         {
-            return path.IsEntities
-                ? $"The entities of {path.Kind} have reached their limit of {limit} commands (BacklogLimit). {Weights}"
-                : $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {Weights}";
+            return $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {InboxWeight.Rule}";
         }
 
         if (!_total.HasRoom(weight, totalLimit) && !IsExempt(demand))
         {
             return $"The inboxes of all jobs together have reached their limit of {totalLimit} (TotalInboxLimit). "
-                + $"Only jobs that keep up with their commands take more of them. {Weights}";
+                + $"Only jobs that keep up with their commands take more of them. {InboxWeight.Rule}";
         }
 
-        return _space.Share >= demand.MaxStoreShare ? StoreFull : null;
+        return source is DemandSource.Outside && space.IsNearlyFull ? space.Refusal : null;
     }
 
     private Target TargetOf(JobAddress path)
@@ -225,18 +148,6 @@ internal sealed class InboxGate(
         }
 
         return target;
-    }
-
-    private void Advance(JobAddress path, InboxTail seen, long segment)
-    {
-        lock (_lock)
-        {
-            Target target = TargetOf(path);
-            if (target.Tail == seen)
-            {
-                (target.Tail, target.SegmentUse) = (seen with { Segment = segment }, 0);
-            }
-        }
     }
 
     /// <param name="totalWeight">Of this demand and those that go with it.</param>
@@ -266,9 +177,7 @@ internal sealed class InboxGate(
         // The saves of many jobs may wait for the same target.
         if (running is not { IsCompleted: false })
         {
-            target.Probe = running = demand.Path.IsEntities
-                ? ProbeEntitiesAsync(demand.Path, target, needsCount)
-                : ProbeAsync(demand.Path, target, needsCount);
+            target.Probe = running = ProbeAsync(demand.Path, target, needsCount);
         }
 
         await Join(running).ConfigureAwait(false);
@@ -290,32 +199,12 @@ internal sealed class InboxGate(
 
     private async Task CountTotalAsync()
     {
-        TxnResponse counts = await store.TxnAsync(new TxnRequest { Success = { Counts(path: null) } })
+        TxnResponse counts = await store.TxnAsync(new() { Success = { InboxWeight.Counts(Keys, path: null) } })
             .ConfigureAwait(false);
         lock (_lock)
         {
-            _total.OnCounted(WeightOf(counts.Responses), Now);
+            _total.OnCounted(InboxWeight.Of(counts.Responses), Now);
         }
-    }
-
-    private async Task ProbeEntitiesAsync(JobAddress path, Target target, bool needsCount)
-    {
-        ResponseOp[] counts = [];
-        if (needsCount)
-        {
-            RequestOp reminders = TxnParts.Count(layout.Inbox.Entries(path, InboxKeys.Reminders));
-            RequestOp known = TxnParts.Count(KeyRange.Single(layout.Inbox.EntityLayout(path.Kind)));
-            var read = new TxnRequest { Success = { known, Counts(path), reminders } };
-            TxnResponse found = await store.TxnAsync(read).ConfigureAwait(false);
-            counts = [.. found.Responses.Skip(1)];
-            if (found.Responses[0].ResponseRange.Count == 0)
-            {
-                RequestOp mark = Op.Put(layout.Inbox.UnhostedMarker(path.Kind), "");
-                await store.TxnAsync(new TxnRequest { Success = { mark } }).ConfigureAwait(false);
-            }
-        }
-
-        OnProbed(target, InboxTail.OfEntities, counts);
     }
 
     private async Task ProbeAsync(JobAddress path, Target target, bool needsCount)
@@ -326,7 +215,7 @@ internal sealed class InboxGate(
         while (true)
         {
             var read = new TxnRequest { Success = { TxnParts.Read(specKey, withValue: true), TxnParts.Read(tailKey) } };
-            read.Success.AddRange(needsCount ? [.. Counts(path), TxnParts.Count(reminders)] : []);
+            read.Success.AddRange(needsCount ? [.. InboxWeight.Counts(Keys, path), TxnParts.Count(reminders)] : []);
             TxnResponse found = await _shared.SendAsync(tailKey, read, CancellationToken.None).ConfigureAwait(false);
             KeyState? spec = TxnParts.StateOf(found.Responses[0]), tail = TxnParts.StateOf(found.Responses[1]);
             if (spec is null || tail?.CreateRevision > spec.CreateRevision)
@@ -370,7 +259,7 @@ internal sealed class InboxGate(
     /// <param name="counts">Empty if the inbox was not counted.</param>
     private void OnProbed(Target target, InboxTail? tail, ResponseOp[] counts)
     {
-        long? weight = counts is [] ? null : WeightOf(counts);
+        long? weight = counts is [] ? null : InboxWeight.Of(counts);
         lock (_lock)
         {
             // A backlog that short-lived senders build up must be cut into segments too.

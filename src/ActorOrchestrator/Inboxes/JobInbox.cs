@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd.Protocol;
 
@@ -30,19 +31,20 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
     private string Kind => activation.Kind.Name;
 
     /// <param name="entry">As <see cref="Redelivery.AfterFailure"/> has left it.</param>
-    public static void ReportFailure(JobTelemetry telemetry, string kind, string receiver, StoredMessage entry)
+    public static void ReportFailure(OrchestratorSetting setting, string kind, string receiver, StoredMessage entry)
     {
+        JobTelemetry telemetry = setting.Telemetry.Jobs;
         string what = $"{entry.Header?.Type ?? "The entry"} {entry.Header?.Id ?? entry.Stamp}";
         string error = entry.Header?.Error ?? MessageHeader.Unreadable;
         int attempt = entry.Header?.Attempts ?? 1;
-        if (Redelivery.IsDeadLetter(entry))
+        bool isDead = Redelivery.IsDeadLetter(entry);
+        telemetry.CountCommand(kind, isDead ? "dead_letter" : "retried");
+        if (isDead && setting.FailureLines.MayLog(kind, "AO-JOB-0332"))
         {
-            telemetry.CountCommand(kind, "dead_letter");
             telemetry.DeadLettered("AO-JOB-0332", what, receiver, attempt, error);
         }
-        else
+        else if (!isDead && setting.FailureLines.MayLog(kind, "AO-JOB-0331"))
         {
-            telemetry.CountCommand(kind, "retried");
             telemetry.DeliveryFailed("AO-JOB-0331", what, receiver, attempt, error);
         }
     }
@@ -124,17 +126,17 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             return true; // The end of the ownership or of the session has settled it.
         }
 
-        InboxCommit.Outcome outcome = commit.OnAnswered(response);
-        if (outcome is InboxCommit.Outcome.Retry)
+        FencedCommit.Outcome outcome = commit.OnAnswered(response);
+        if (outcome is FencedCommit.Outcome.Retry)
         {
-            commit.Prepare();
+            commit.Fenced.Prepare();
         }
-        else if (outcome is InboxCommit.Outcome.Committed)
+        else if (outcome is FencedCommit.Outcome.Committed)
         {
             OnCommitted(commit);
         }
 
-        return outcome is not InboxCommit.Outcome.Fenced;
+        return outcome is not FencedCommit.Outcome.Fenced;
     }
 
     /// <summary>The ownership has ended.</summary>
@@ -144,7 +146,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
         _open = null;
         if (Commit is { } commit)
         {
-            (commit.IsAbandoned, Commit) = (true, null);
+            (commit.Fenced.IsAbandoned, Commit) = (true, null);
             _saver?.Settle(commit.Save, isWritten: false);
         }
     }
@@ -156,7 +158,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
         {
             _saver = saves;
             Commit = CommitOf(saves.Take()!);
-            Commit.Prepare();
+            Commit.Fenced.Prepare();
         }
 
         if (Commit is null && _open is { Ticket.IsWithdrawn: true })
@@ -171,7 +173,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             }
         }
 
-        if (Commit is { Refusal: { } refusal, Save: { } refused })
+        if (Commit is { Fenced.Refusal: { } refusal, Save: { } refused })
         {
             Commit = null;
             context.Loop.Telemetry.CountCommand(Kind, "refused");
@@ -209,6 +211,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             DueAt = header?.DueAt,
             Attempt = (header?.Attempts ?? 0) + 1,
             LastError = header?.Error,
+            MakeHold = () => context.Keys.HoldOf(activation.Address, entry),
         };
         _open = new OpenDelivery(entry, ticket, now);
         if (header is null)
@@ -290,11 +293,6 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
     private void OnCommitted(InboxCommit commit)
     {
         Commit = null;
-        foreach (OutgoingMessage message in commit.Messages)
-        {
-            context.Loop.Telemetry.CountCommand(message.To.Kind, "stored");
-        }
-
         if (commit.Delivery is { } open)
         {
             _view.OnSettled(open.Entry, commit.IsEntryGone ? null : commit.Replacement);
@@ -326,7 +324,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             return; // The job has logged its failure, and there is nothing to retry.
         }
 
-        ReportFailure(context.Loop.Telemetry, Kind, activation.Address, replacement);
+        ReportFailure(context.Loop.Setting, Kind, activation.Address, replacement);
     }
 
     private void SetAlarm(DateTimeOffset? at)

@@ -76,7 +76,7 @@ public static class Codec
     {
         options ??= Reflecting.Options;
         options.MakeReadOnly(populateMissingResolver: true);
-        return new JsonCodec<T>((JsonTypeInfo<T>)options.GetTypeInfo(typeof(T)));
+        return new JsonCodec<T>(options.GetTypeInfo<T>());
     }
 
     /// <summary>JSON, by a generated contract: <c>Codec.Json(MyContext.Default.Order)</c>.</summary>

@@ -11,9 +11,6 @@ internal readonly record struct JobAddress
     private const int MaxIdLength = 256;
     private const char Separator = '/';
 
-    // No escaped id looks like this.
-    private const string AllEntities = "/%*";
-
     private JobAddress(string path) => Path = path;
 
     /// <summary>The receiver of a reply, which goes to a session.</summary>
@@ -23,9 +20,6 @@ internal readonly record struct JobAddress
     public string Path { get; }
 
     public bool IsJob => KindLength >= 0;
-
-    /// <summary>See <see cref="OfEntities"/>.</summary>
-    public bool IsEntities => Path.EndsWith(AllEntities, StringComparison.Ordinal);
 
     public string Kind => IsJob ? Path[..KindLength] : Path;
 
@@ -50,9 +44,6 @@ internal readonly record struct JobAddress
         RequireName(id, "id of a job");
         return new JobAddress($"{IdText.Escape(kind)}{Separator}{IdText.Escape(id)}");
     }
-
-    /// <summary>The inbox that all entities of a kind share.</summary>
-    public static JobAddress OfEntities(string kind) => new(kind + AllEntities);
 
     /// <summary>Takes a <see cref="Path"/> from a key or a stored message.</summary>
     public static JobAddress FromPath(string path) => new(path);

@@ -31,10 +31,6 @@ internal sealed class MessageSender(
     /// <summary>For the durable messages of all kinds.</summary>
     public InboxClient Inboxes => LazyInitializer.EnsureInitialized(ref field!, () => makeInboxes(setting));
 
-    /// <summary>For the calls to entities of all kinds.</summary>
-    public ReplyClient Replies => field
-        ?? LazyInitializer.EnsureInitialized(ref field!, () => new(setting, Inboxes.Keys, Inboxes.Sender, ended));
-
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(
         JobAddress to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel,

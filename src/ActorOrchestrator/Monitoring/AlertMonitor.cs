@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
@@ -27,6 +28,9 @@ internal sealed class AlertMonitor(
     };
 
     private readonly HistoryClient _history = new(setting.Etcd, setting.Root, setting.Time);
+    private readonly StoreContents _contents =
+        new(new EtcdCommitStore(setting.Etcd), new JobKeys(setting.Reserved.Root).Inbox.Root, setting.Time);
+
     private readonly AlertBook _book = new();
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
     private StoreInfo _storeInfo = new([], []);
@@ -108,6 +112,9 @@ internal sealed class AlertMonitor(
             _storeInfo = _storeInfo with { IsUncompacted = isUncompacted };
         }
 
+        StoreUsage? full = stored is not null && _storeInfo.Usage is { IsNearlyFull: true } ? _storeInfo.Usage : null;
+        string? contents = full is null ? null : await _contents.DescribeAsync(full).ConfigureAwait(false);
+        _storeInfo = _storeInfo with { Contents = contents };
         DateTimeOffset now = setting.Time.GetUtcNow();
         found.AddRange(StoreAlerts.Of(_storeInfo, isReadable: stored is not null, now));
         found.AddRange(MemberAlerts.Of(setting.MemberId, status.Troubles, status.Trees, now));

@@ -43,16 +43,16 @@ internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, Time
 
     private async Task<EntityBacklog> ReadAsync(EntityBacklog kind, CancellationToken stop)
     {
-        var own = new EntityKeys(keys, kind.Kind);
+        var own = new EntityKeys(new EntityInboxKeys(keys.Root), kind.Kind);
         List<RequestOp> reads =
         [
             Op.Get(KeyRange.Prefix(own.Reports)),
-            InboxClient.First(keys.Entries(own.Address, InboxKeys.DeadLetters), limit: 1),
+            InboxClient.First(own.Inbox.Entries(own.Address, InboxKeys.DeadLetters), limit: 1),
         ];
         if (kind.NeedsCount)
         {
             // Not otherwise, because etcd also walks all commands that were handled since its last compaction.
-            reads.Add(TxnParts.Count(keys.Entries(own.Address, InboxKeys.Commands)));
+            reads.Add(TxnParts.Count(own.Inbox.Entries(own.Address, InboxKeys.Commands)));
         }
 
         RangeResponse[] read = await EntityStoreClient.ReadAsync(etcd, reads, stop).ConfigureAwait(false);
@@ -60,7 +60,7 @@ internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, Time
         {
             Reports = [.. read[0].Kvs.Select(report => PartitionReport.Decode(report.Value)).OfType<PartitionReport>()],
             DeadLetters = read[1].Count,
-            FirstDeadLetter = read[1].Kvs is [var dead] ? LateEntity.Of(StoredMessage.Of(keys, dead)) : null,
+            FirstDeadLetter = read[1].Kvs is [var dead] ? LateEntity.Of(StoredMessage.Of(own.Inbox, dead)) : null,
             CountedCommands = kind.NeedsCount ? read[2].Count : null,
         };
     }

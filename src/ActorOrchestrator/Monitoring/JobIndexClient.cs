@@ -42,7 +42,8 @@ internal sealed class JobIndexClient(IEtcdClient etcd, JobKeys keys, TimeProvide
 
         bool isFull = await new JobListClient(etcd, keys).IsFullAsync(stop).ConfigureAwait(false);
         JobSummary jobs = await Feed().QueryAsync(Summarize, stop).ConfigureAwait(false);
-        return await _entities.AddToAsync(jobs, revision, limits, stop).ConfigureAwait(false);
+        jobs = await _entities.AddToAsync(jobs, revision, limits, stop).ConfigureAwait(false);
+        return await new ProjectionLagClient(etcd, keys, time).AddToAsync(jobs, stop).ConfigureAwait(false);
 
         JobSummary Summarize(JobIndex index)
         {

@@ -131,6 +131,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     {
         HashSet<string> refused =
         [
+            with(StringComparer.Ordinal),
             .. context.Settled
                 .Where(settled => settled.Outcome is not (GroupOutcome.Committed or GroupOutcome.Unchanged))
                 .Select(settled => settled.Name),

@@ -37,6 +37,13 @@ public sealed class JobException : Exception
     /// <see cref="ExceptionType"/>.</summary>
     public const string HandlerFailedCode = "AO-JOB-0323";
 
+    /// <summary>A call with this id was applied before, and its reply has expired. Do not repeat it with a new id.
+    /// </summary>
+    public const string AlreadyAppliedCode = "AO-JOB-0324";
+
+    /// <summary>The deadline of a call has passed before its handler began. Nothing has changed.</summary>
+    public const string DeadlinePassedCode = "AO-JOB-0326";
+
     /// <summary>An inbox or the store has no room for a command or a reminder. A later attempt may succeed.</summary>
     public const string InboxFullCode = "AO-JOB-0330";
 

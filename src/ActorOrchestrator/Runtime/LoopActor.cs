@@ -2,6 +2,7 @@ using System.Reflection;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Activations.Actors;
 using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Jobs.Ownership;
 using ActorOrchestrator.Reactors.Mirror;
 using ActorOrchestrator.Reactors.Reactor;
@@ -126,6 +127,7 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         TxnSpec txn => TxnActor.Props(txn),
         MirrorSpec mirror => MirrorActor.Props(mirror),
         JobHostSpec jobs => JobHostActor.Props(jobs),
+        PartitionSpec partition => PartitionActor.Props(partition),
         ActorSpec actor => actor.Props,
         _ => throw new InvalidOperationException($"{spec.GetType()} has no actor."),
     };

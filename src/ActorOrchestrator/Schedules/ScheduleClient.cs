@@ -37,7 +37,7 @@ public sealed class ScheduleClient
     {
         ImmutableArray<JobStatus> jobs = await Jobs.ListAsync(Kind, cancel).ConfigureAwait(false);
         Dictionary<string, string> checkpoints =
-            jobs.IsEmpty ? [] : await ReadCheckpointsAsync(cancel).ConfigureAwait(false);
+            jobs.IsEmpty ? [with(StringComparer.Ordinal)] : await ReadCheckpointsAsync(cancel).ConfigureAwait(false);
         return jobs.Select(job => ScheduleStatuses.Of(job with { Checkpoint = checkpoints.GetValueOrDefault(job.Id) }))
             .ToImmutableArray();
     });

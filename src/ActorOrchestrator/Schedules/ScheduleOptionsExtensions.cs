@@ -1,5 +1,5 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator;
 
@@ -61,31 +61,7 @@ public static class ScheduleOptionsExtensions
         return options;
     }
 
-    // The awaits keep their context, which holds a simulated run on the thread of its cluster.
-    private static async Task RunAsync<TTask>(ScheduledRun run, CancellationToken cancel)
-        where TTask : class, IScheduledTask
-    {
-        if (run.Services.GetService<TTask>() is { } registered)
-        {
-            await registered.RunAsync(run, cancel).ConfigureAwait(true);
-            return;
-        }
-
-        TTask task = ActivatorUtilities.CreateInstance<TTask>(run.Services);
-        try
-        {
-            await task.RunAsync(run, cancel).ConfigureAwait(true);
-        }
-        finally
-        {
-            if (task is IAsyncDisposable disposable)
-            {
-                await disposable.DisposeAsync().ConfigureAwait(true);
-            }
-            else
-            {
-                (task as IDisposable)?.Dispose();
-            }
-        }
-    }
+    private static Task RunAsync<TTask>(ScheduledRun run, CancellationToken cancel)
+        where TTask : class, IScheduledTask =>
+        ScopedCall.RunAsync<TTask>(run.Services, task => task.RunAsync(run, cancel));
 }

@@ -1,8 +1,11 @@
 using System.Diagnostics;
+using System.Text.Json;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Schedules;
@@ -161,6 +164,7 @@ internal sealed class ScheduleRunner(
             IsManual = open.IsManual,
             Attempt = open.Attempts,
         };
+        RetriedWork.Current = new RetriedWork(HoldOf(open));
         try
         {
             await schedule.Run(run, cancel.Token).ConfigureAwait(true);
@@ -178,6 +182,14 @@ internal sealed class ScheduleRunner(
             }
         }
     }
+
+    // The checkpoint has the run until it has succeeded or is given up.
+    private IdHold HoldOf(OpenRun run) =>
+        new([$"{new JobKeys(setting.Reserved.Root).Checkpoint(JobAddress.Of(ScheduleDefinition.Kind, job.Id))}"])
+        {
+            Member = ["run", "dueAt"],
+            Text = JsonSerializer.SerializeToElement(run.DueAt, ScheduleJson.Default.DateTimeOffset).GetString(),
+        };
 
     private async Task<ScheduleState> SaveAsync(ScheduleState state, JobChanges changes)
     {

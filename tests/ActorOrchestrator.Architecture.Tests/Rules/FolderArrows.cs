@@ -53,7 +53,7 @@ internal static partial class FolderArrows
     private static HashSet<string> FindRunning(ImmutableArray<SourceFile> sources, Use[] uses)
     {
         HashSet<string> running = new(StringComparer.Ordinal);
-        string[] found = [.. sources.Select(source => source.Path).Where(path => Runs.IsMatch(path))];
+        string[] found = [.. sources.Where(DoesIo).Select(source => source.Path)];
         while (found.Length > 0)
         {
             running.UnionWith(found);
@@ -61,13 +61,21 @@ internal static partial class FolderArrows
             [
                 .. from use in uses
                    where running.Contains(use.Home.Path) && !running.Contains(use.Source.Path)
-                   where !IsDecision(use.Source) && !IsProtocol(use.Source)
+                   where !IsDecision(use.Source) && !IsProtocol(use.Source) && !IsOptions(use.Source)
                    select use.Source.Path,
             ];
         }
 
         return running;
     }
+
+    // The others reach these through types of the core.
+    private static bool DoesIo(SourceFile source) => source.Name is "IPeer.cs"
+        || source.Path.Contains("/Telemetry/", StringComparison.Ordinal)
+        || (!IsDecision(source) && EtcdClientType.IsMatch(CodeOf(source)) && !IsOptions(source));
+
+    // Options only name what is to be used.
+    private static bool IsOptions(SourceFile source) => FolderOf(source) is "Context/Options";
 
     private static string? WhyForbidden(Use use, HashSet<string> running)
     {
@@ -79,7 +87,8 @@ internal static partial class FolderArrows
 
         bool isInternalProtocol = IsProtocol(home) && !IsPublic(home);
         bool runs = running.Contains(home.Path);
-        if ((IsDecision(source) && (runs || isInternalProtocol)) || (IsProtocol(source) && runs && type is not "IPeer"))
+        bool isHandle = type is "IPeer" or "ExtraLeases";
+        if ((IsDecision(source) && (runs || isInternalProtocol)) || (IsProtocol(source) && runs && !isHandle))
         {
             return "which is not pure";
         }
@@ -144,9 +153,8 @@ internal static partial class FolderArrows
         @"(?<!\b(long|int|bool|string|void) )\b[A-Z]\w+\b(?!(?<=\n +\w+),\n)", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Name { get; }
 
-    [GeneratedRegex(
-        @"/(IPeer|ICommitStore|OrchestratorSetting|\w+Client)\.cs$|/Telemetry/", RegexOptions.ExplicitCapture, 1000)]
-    private static partial Regex Runs { get; }
+    [GeneratedRegex(@"\bI?EtcdClient\b", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex EtcdClientType { get; }
 
     private sealed record Use(SourceFile Source, string Type, SourceFile Home);
 }

@@ -13,6 +13,8 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Files;
 /// only.</summary>
 public sealed class ConnectionStringTests
 {
+    private const string Pin = "sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
+
     [Theory]
     [InlineData("Server=db;Database=shop;User=app;Password=x")]
     [InlineData(" data source = my_db,db2,::1 ; PORT=3307; Initial Catalog=a b; User ID=app; pwd='a;''b=${env:X}';")]
@@ -37,17 +39,31 @@ public sealed class ConnectionStringTests
         option => SourceConnection.Parse($"{option.Name}=;User=u"));
 
     [Theory]
-    [InlineData("", TlsVerification.None, true)]
+    [InlineData("", TlsVerification.Identity, false)]
+    [InlineData("Preferred", TlsVerification.None, true)]
     [InlineData("disabled", null, null)]
     [InlineData("Required", TlsVerification.None, false)]
     [InlineData("VerifyCA", TlsVerification.Authority, false)]
     [InlineData("VerifyFull", TlsVerification.Identity, false)]
-    public void Only_the_default_SslMode_falls_back(string mode, TlsVerification? verification, bool? isOptional)
+    public void Beyond_loopback_only_a_written_SslMode_weakens_TLS(
+        string mode, TlsVerification? verification, bool? isOptional)
     {
         MySqlSpec source = SourceConnection.Parse($"Server=db;User=u;SSL Mode={mode}").Spec;
 
-        Assert.Equal((verification, isOptional), (source.Tls?.Verification, source.Tls?.IsOptional));
+        BinlogTlsOptions? tls = TlsPolicy.For("db", source.Tls);
+
+        Assert.Equal((verification, isOptional), (tls?.Verification, tls?.IsOptional));
         Assert.False(source.AllowsPublicKeyRetrieval);
+    }
+
+    [Theory]
+    [InlineData("Server=db;SslMode=Required")]
+    [InlineData("Server=localhost")]
+    public void A_certificate_can_be_pinned(string options)
+    {
+        MySqlSpec source = SourceConnection.Parse($"{options};User=u;Password='a;''b=';tlsfingerprints={Pin}").Spec;
+
+        Assert.Equal((Pin, false, "a;'b="), (source.Tls!.Fingerprints, source.Tls.IsOptional, source.Password));
     }
 
     [Fact]
@@ -78,6 +94,9 @@ public sealed class ConnectionStringTests
     [InlineData("User=", "User is missing")]
     [InlineData("SslMod=VerifyFull", "names and values")]
     [InlineData("SslMode=sesame", "names and values")]
+    [InlineData("TlsFingerprints=sesame", "64 hexadecimal digits")]
+    [InlineData($"TlsFingerprints={Pin};SslMode=None", "Required or left out")]
+    [InlineData($"TlsFingerprints={Pin};SslCa=ca.pem", "do not fit together")]
     [InlineData("SslCert=a.pem", "together")]
     [InlineData("TlsVersion=Tls13", "not supported")]
     [InlineData("CertificateStoreLocation=CurrentUser", "not supported")]

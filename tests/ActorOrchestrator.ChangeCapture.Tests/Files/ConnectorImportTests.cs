@@ -30,7 +30,7 @@ public sealed class ConnectorImportTests
     [InlineData(New + "value.converter=io.debezium.converters.ByteBufferConverter", "", "ByteBufferConverter", "3306")]
     [InlineData(New + "producer.override.max.request.size=5242880", "", "message.max.bytes: 5242880", "Renamed")]
     [InlineData(New + "producer.override.compression.type=lz4", "", "  compression.type: lz4", "Renamed")]
-    [InlineData(New + @"name=\u5e97", "", "^name: new", "set source.tls: off")]
+    [InlineData(New + @"name=\u5e97", "", "^name: new", "prints the source.tls")]
     [InlineData(@"! c\|" + New + @"table.include.list : a\\.b,\|  a.\u00e4 ", "", @"list: a\\\\.b,a.ä\n", "3306")]
     [InlineData(Server + "http|debezium.sink.http.url=http://h/x", "", "url: http://h/x", "adapt the receiver")]
     [InlineData(

@@ -1,4 +1,7 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Handlers;
 
@@ -193,6 +196,33 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
         await using App app = await App.StartAsync(o => o.AddFeed(file).AddHandlers("own", OnlyA), _store);
 
         Assert.Equal(0, (await app.ReasonAsync("no handler for s.b")).Changes);
+    }
+
+    [Fact]
+    public async Task The_ids_of_a_handler_are_held_until_the_checkpoint_has_passed_its_batch()
+    {
+        await using App app = await StartAsync(OnlyA);
+        await using var etcd = EtcdClient.Connect(_store.Etcd);
+        await app.CalledAsync("end s.a");
+        IdHold? hold = null;
+        app.Calls.Then = (call, _) =>
+        {
+            hold = call is "Insert s.a 1" ? RetriedWork.HoldOf("id") : hold;
+            return hold is null ? Task.CompletedTask : throw new IOException("unavailable");
+        };
+        await SqlAsync("INSERT a VALUES (1)");
+        await app.ReasonAsync("unavailable");
+        Assert.True(await HoldsAsync());
+
+        app.Calls.Then = (_, _) => Task.CompletedTask;
+
+        await RealTime.UntilAsync(async () => !await HoldsAsync());
+
+        async Task<bool> HoldsAsync()
+        {
+            var read = new TxnRequest { Success = { hold!.Reads() } };
+            return hold.Holds((await etcd.Kv.TxnAsync(read)).Responses.Select(one => one.ResponseRange));
+        }
     }
 
     private static void OnlyA(FeedBuilder feed) => feed.Handle<Row, Recorder>("s.a");

@@ -85,7 +85,7 @@ public sealed class DeclaredFeedContract(ServerFixture fixture) : IClassFixture<
     }
 
     [Fact]
-    public async Task TLS_is_used_by_default_if_the_server_offers_it()
+    public async Task On_loopback_TLS_is_used_by_default_if_the_server_offers_it()
     {
         MySqlSpec source = SourceConnection.Parse(ConnectionString).Spec;
         (string host, int port) = source.Hosts[0];
@@ -95,7 +95,8 @@ public sealed class DeclaredFeedContract(ServerFixture fixture) : IClassFixture<
             default);
 
         bool isOffered = !TestServers.IsMariaDb || await fixture.Server.ScalarAsync("SELECT @@have_ssl") is "YES";
-        Assert.Equal(isOffered, session.IsEncrypted);
+        List<string[]> cipher = await session.TextsAsync("SHOW SESSION STATUS LIKE 'Ssl_cipher'", default);
+        Assert.Equal(isOffered, cipher[0][1] is not "");
     }
 
     private static async Task<Rig> StartAsync(string connectionString)

@@ -113,7 +113,7 @@ public sealed class ReferenceTests
         await using WebApplication app = builder.Build();
         app.MapActorOrchestratorDashboard();
         await app.StartAsync();
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using HttpClient http = SecretFile.SignedInClient();
         using var body = new StringContent($"name: f\n{Source}sink: {{ type: http, url: '${{env:URL}}' }}");
 
         using HttpResponseMessage response =

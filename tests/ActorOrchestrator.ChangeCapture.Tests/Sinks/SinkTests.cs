@@ -110,6 +110,37 @@ public sealed class SinkTests
         Assert.Equal(("too-large", true), (messages[3].Headers.Single().Key, messages[3].Value!.Length < 500));
     }
 
+    [Theory]
+    [InlineData("kafka, brokers: 'localhost:9092, PLAINTEXT://[::1]:9092'", false)]
+    [InlineData("kafka, brokers: 'localhost:9092,k2:9092'", true)]
+    [InlineData("kafka, brokers: k1, security.protocol: ''", true)]
+    [InlineData("kafka, brokers: k1, security.protocol: plaintext", false)]
+    [InlineData("http, url: 'http://hook.example/'", true)]
+    [InlineData("http, url: 'http://hook.example/', tls: off", false)]
+    [InlineData("http, url: 'https://hook.example/'", false)]
+    [InlineData("http, url: 'http://[::1]:80/'", false)]
+    [InlineData("http, url: '${env:URL}'", false)]
+    public void Plaintext_beyond_loopback_must_be_written_down(string sink, bool isRefused) => Assert.Equal(
+        isRefused,
+        FeedDefinition.Parse($"name: f\n{Source}sink: {{ type: {sink} }}").Unresolved().Sink.TlsRefusal is not null);
+
+    [Fact]
+    public async Task A_stored_feed_that_would_send_plaintext_waits_at_its_checkpoint()
+    {
+        await using Receiver hook = await Receiver.StartAsync();
+
+        // This address does not count as loopback, but leads to no other machine either.
+        string remote = hook.Url.Replace("127.0.0.1", "0.0.0.0", StringComparison.Ordinal);
+        await using Rig rig = await Rig.StartAsync($"{Source}snapshot: none\nsink: {{ type: http, url: '{remote}' }}");
+        FeedView waiting = await rig.UntilAsync(feed => feed.NextTry is not null || feed.State is FeedState.Normal);
+        Assert.Equal("AO-CAP-8307", waiting.Code);
+        await rig.Etcd.Kv.PutAsync("/s/a", "1");
+
+        await rig.ApplyAsync($"{Source}snapshot: none\nsink: {{ type: http, url: '{hook.Url}' }}");
+
+        await rig.UntilAsync(feed => feed.Changes is 1);
+    }
+
     [Fact]
     public async Task Kafka_that_is_away_is_a_warning_with_its_address_and_a_wrong_option_fails_the_feed()
     {

@@ -40,6 +40,22 @@ public sealed class FeedApplyTests : IDisposable
         Assert.Contains("f1 (waiting): No capture is running.", result.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("type: kafka, brokers: 'k1:9092', sasl.password: '${env:UNSET}'", "`security.protocol: plaintext`")]
+    [InlineData("type: http, url: '${env:URL}'", "`tls: off` in sink")]
+    public void A_sink_that_would_get_plaintext_beyond_loopback_is_refused_with_the_line(string sink, string line)
+    {
+        var ao = new AoOnModel { Folder = _folder.FullName, Width = 400, ["URL"] = "http://hook.example/" };
+        File.WriteAllText(
+            Path.Combine(_folder.FullName, "f.yaml"),
+            $"name: f\nsource: {{ type: etcd, prefix: /shop/ }}\nsink: {{ {sink} }}");
+
+        AoOnModel.Result result = ao.Run("feed", "apply", "f.yaml");
+
+        Assert.Contains(line, result.Error, StringComparison.Ordinal);
+        Assert.Equal("", ao.Run("feed", "list", "-o", "plain").Out);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     private IEnumerable<string> Files(int count, string prefix = "/shop/")

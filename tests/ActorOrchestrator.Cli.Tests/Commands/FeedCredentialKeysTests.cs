@@ -27,10 +27,6 @@ public sealed class FeedCredentialKeysTests
         });
     }
 
-    [Fact]
-    public void Feeds_skip_the_API_token() =>
-        Assert.True(CredentialKeys.Contains(ByteString.CopyFromUtf8(new ApiToken(null!, KeyPrefix.Of("/any/")).Key)));
-
     private static bool CanContainSecret(Type type, HashSet<Type> seen)
     {
         IEnumerable<Type> parts = type.GenericTypeArguments;

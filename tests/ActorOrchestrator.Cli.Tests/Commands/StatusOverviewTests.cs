@@ -43,7 +43,7 @@ public sealed class StatusOverviewTests
 
         Assert.Equal(["jobs", "running", "failed"], table.Columns.Select(column => column.Name));
         Assert.Equal("kind24 400 1", string.Join(' ', table.Rows[0].Values));
-        Assert.Equal((20, "… and 5 more. Run `ao job list` for all."), (table.Rows.Length, table.Lines.Single()));
+        Assert.Equal((20, "… and 5 more. Run `ao job list` for all."), (table.Rows.Count, table.Lines.Single()));
     }
 
     private static ClusterMember Member(string name, string root, int place) =>

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes;
@@ -20,7 +19,7 @@ public sealed class DashboardTests : IAsyncLifetime
 
     private static readonly EtcdClientOptions Client = new() { Endpoints = { EtcdEndpoint.Parse("http://here:2379") } };
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = SecretFile.SignedInClient();
     private EmbeddedEtcd _etcd = null!;
 
     public async Task InitializeAsync()
@@ -67,7 +66,9 @@ public sealed class DashboardTests : IAsyncLifetime
         Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/", ("Authorization", "Bearer old")));
         Assert.Equal(
             401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Authorization", "Bearer old")));
-        Assert.Equal(401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Host", "rebind.example")));
+        _http.DefaultRequestHeaders.Authorization = null;
+        Assert.Equal(401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys"));
+        Assert.Equal(401, await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/drain"));
     }
 
     [Fact]
@@ -97,8 +98,7 @@ public sealed class DashboardTests : IAsyncLifetime
         var root = KeyPrefix.Of("/shop/");
         await using var etcd = new EtcdClient(Client, _etcd.OpenTransport());
         await using NodeApiHost api = await NodeApiHost.StartAsync(
-            _ => new OrchestratorStatus("shop", "n1", OrchestratorPhase.Running, "", default, false, null, false, []),
-            callers: new Callers(new ApiToken(etcd, root), IPAddress.Any, Client.Time));
+            _ => new OrchestratorStatus("shop", "n1", OrchestratorPhase.Running, "", default, false, null, false, []));
         await etcd.Kv.PutAsync("/shop/__ao__/member/n1", $$"""{"id":"n1","addr":"{{api.Member.Address}}"}""");
         await using DashboardServer server = await DashboardServer.StartAsync(
             new DashboardSetting(root) { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, etcd, Client.Time, default);

@@ -3,7 +3,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Reading;
@@ -26,17 +25,14 @@ internal sealed class NodeApiHost : IAsyncDisposable
     private NodeApiHost(WebApplication app)
     {
         _app = app;
-        _http = new HttpClient(new SocketsHttpHandler { UseProxy = false })
-        {
-            BaseAddress = new Uri(app.Urls.Single()),
-        };
+        _http = SecretFile.SignedInClient();
+        _http.BaseAddress = new Uri(app.Urls.Single());
     }
 
     public OwnMember Own => _app.Services.GetRequiredService<OwnMember>();
 
     public static async Task<NodeApiHost> StartAsync(
-        Func<object, object> answer, Action<IHealthChecksBuilder>? checks = null, Callers? callers = null,
-        string path = "")
+        Func<object, object> answer, Action<IHealthChecksBuilder>? checks = null, string path = "")
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -46,12 +42,11 @@ internal sealed class NodeApiHost : IAsyncDisposable
         builder.Services.RemoveAll<IHostedService>().RemoveAll<IValidateOptions<DashboardOptions>>();
         builder.Services.AddSingleton(new OwnMember(new Answering(answer), () => "n1", () => { }));
         builder.Services.AddSingleton(new EtcdClientOptions().Time);
-        builder.Services.AddSingleton(callers ?? OnThisMachine());
         IHealthChecksBuilder health = builder.Services.AddHealthChecks();
         checks?.Invoke(health);
         WebApplication app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");
-        NodeApi.Map(app.MapGroup(path));
+        app.MapActorOrchestratorDashboard(path);
         HealthRoutes.Map(app, HealthTable.Of);
         await app.StartAsync();
         return new NodeApiHost(app);
@@ -100,12 +95,6 @@ internal sealed class NodeApiHost : IAsyncDisposable
         await _app.StopAsync();
         await _app.DisposeAsync();
     }
-
-    // Nobody has to show a token there, so etcd is not asked.
-    private static Callers OnThisMachine() => new(
-        new ApiToken(EtcdClient.Connect("http://127.0.0.1:1"), KeyPrefix.Of("/dm/default/")),
-        IPAddress.Loopback,
-        new EtcdClientOptions().Time);
 
     private sealed class Answering(Func<object, object> answer) : IOrchestrator
     {

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
-using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes;
@@ -100,7 +99,7 @@ public sealed class NodeApiTests
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(command =>
             command is OrchestratorProtocol.GetStatus ? Status() with { Incarnation = ownSession } : Obey(command));
-        using var client = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time);
+        using var client = new NodeClient(RealTime.Patience, RealTime.Clock, new WebSecurity());
         MemberInfo meant = api.Member with { Id = member, Incarnation = session };
 
         Assert.Equal(read, await OutcomeAsync(
@@ -119,7 +118,7 @@ public sealed class NodeApiTests
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(
             command => command is OrchestratorProtocol.GetStatus ? Status() : Obey(command), path: "/ao");
-        using var client = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time);
+        using var client = new NodeClient(RealTime.Patience, RealTime.Clock, new WebSecurity());
 
         Assert.Equal("n1", (await client.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default)).Member);
         Assert.Equal("drained", (await client.PostAsync(api.Member, "/drain", default)).Outcome);
@@ -129,7 +128,7 @@ public sealed class NodeApiTests
     public async Task The_status_of_another_member_that_does_not_refuse_is_not_taken()
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status() with { MemberId = "old" });
-        using var client = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time);
+        using var client = new NodeClient(RealTime.Patience, RealTime.Clock, new WebSecurity());
 
         CliException refused = await Assert.ThrowsAsync<CliException>(
             () => client.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default));
@@ -140,22 +139,17 @@ public sealed class NodeApiTests
     [Fact]
     public async Task A_client_shows_the_token_to_a_member_that_wants_to_see_it()
     {
-        var options = new EtcdServerOptions { Durability = Durability.None };
-        options.ListenClientUrls.Clear();
-        await using var server = await EmbeddedEtcd.StartAsync(options);
-        await using var etcd = new EtcdClient(
-            new EtcdClientOptions { Endpoints = { EtcdEndpoint.Parse("http://here") } }, server.OpenTransport());
-        var token = new ApiToken(etcd, KeyPrefix.Of("/dm/default/"));
-        var callers = new Callers(token, IPAddress.Any, new EtcdClientOptions().Time);
-        await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status(), callers: callers);
-        using var stranger = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time);
-        using var client = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time, token);
+        using var other = new SecretFile();
+        await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status());
+        using var stranger = new NodeClient(
+            RealTime.Patience, RealTime.Clock, new WebSecurity { Secret = ClusterSecret.Find(other.Path) });
+        using var client = new NodeClient(RealTime.Patience, RealTime.Clock, new WebSecurity());
 
         CliException refused = await Assert.ThrowsAsync<CliException>(
             () => stranger.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default));
         NodeStatus status = await client.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default);
 
-        Assert.Equal(("AO-CLI-9207", "n1"), (refused.Fault.Code, status.Member));
+        Assert.Equal(("AO-API-9502", "n1"), (refused.Fault.Code, status.Member));
         Assert.Equal("Healthy", await (await api.GetAsync("/livez", accept: null)).Content.ReadAsStringAsync());
     }
 
@@ -165,7 +159,7 @@ public sealed class NodeApiTests
     public async Task A_member_without_an_HTTP_address_is_named_with_what_it_lacks(string address)
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status());
-        using var client = new NodeClient(RealTime.Patience, new EtcdClientOptions().Time);
+        using var client = new NodeClient(RealTime.Patience, RealTime.Clock, new WebSecurity());
 
         CliException refused = await Assert.ThrowsAsync<CliException>(() =>
             client.GetAsync(api.Member with { Address = address }, "/status", ApiJson.Default.NodeStatus, default));

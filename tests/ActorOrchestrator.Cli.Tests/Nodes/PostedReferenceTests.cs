@@ -16,7 +16,7 @@ public sealed class PostedReferenceTests : IAsyncLifetime
 {
     private static readonly EtcdClientOptions Client = new() { Endpoints = { EtcdEndpoint.Parse("http://here:2379") } };
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = SecretFile.SignedInClient();
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-posted-");
     private EmbeddedEtcd _etcd = null!;
 
@@ -99,7 +99,9 @@ public sealed class PostedReferenceTests : IAsyncLifetime
         string? address = null;
         await RealTime.UntilAsync(() => (address = Printed()) is not null, output.ToString);
 
-        string answer = await PostAsync(address!.TrimEnd('/'), "dryRun=true", $"type: other, login: '{reference}'");
+        string[] link = address!.Split("/#token=");
+        _http.DefaultRequestHeaders.Authorization = new("Bearer", link[1]);
+        string answer = await PostAsync(link[0], "dryRun=true", $"type: other, login: '{reference}'");
         await stop.CancelAsync();
         await running;
 

@@ -35,6 +35,16 @@ public sealed class TableTextTests
     }
 
     [Fact]
+    public void A_long_list_is_printed_as_into_a_file()
+    {
+        Report many = Members with { Rows = [.. Enumerable.Repeat(Members.Rows[1], 1_001)] };
+
+        var table = TableText.Of(many, new Screen(80, Colours: false), Now);
+
+        Assert.Equal(1_002, table.Text.Count(letter => letter == '\n'));
+    }
+
+    [Fact]
     public void At_80_columns_the_long_value_is_wrapped()
     {
         var table = TableText.Of(Members, new Screen(80, Colours: false), Now);

@@ -31,7 +31,7 @@ public sealed class PictureOfTheReadmeTests
     // Seen on a terminal 30 seconds after the first leader, n4, was killed.
     private static ClusterView Cluster() => new()
     {
-        Etcd = "http://127.0.0.1:2379",
+        Etcd = "https://127.0.0.1:2379",
         Dashboard = "http://127.0.0.1:7070/",
         Revision = 617,
         Leader = new NodeLeader("n1", "http://127.0.0.1:7001", 8),

@@ -23,16 +23,16 @@ internal sealed class Node : IAsyncDisposable, ILoggerProvider, ILogger
     private readonly ConcurrentQueue<string> _log = [];
     private Task? _stopped;
 
-    public Node(int etcdPort, Action<AkkaConfigurationBuilder> configure)
+    public Node(int etcdPort, Action<AkkaConfigurationBuilder> configure, TimeProvider? clock = null)
     {
         Line = new TcpProxy(etcdPort);
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new());
         builder.Logging.AddProvider(this);
-        builder.Services.AddSingleton<TimeProvider>(new JumpingClock()).AddHealthChecks();
+        builder.Services.AddSingleton(clock ?? new JumpingClock()).AddHealthChecks();
         builder.Services.AddOrchestrators().AddAkka("shop", akka => configure(akka
             .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
             .AddHocon(Quick, HoconAddMode.Prepend)
-            .WithEtcd($"{Line.Endpoint}")));
+            .WithEtcd($"{Line.Endpoint with { Tls = true }}")));
         _host = builder.Build();
     }
 

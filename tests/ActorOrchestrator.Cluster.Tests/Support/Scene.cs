@@ -27,9 +27,9 @@ public abstract class Scene : IAsyncLifetime
         await _server.DisposeAsync();
     }
 
-    internal async Task<Node> StartAsync(Action<AkkaConfigurationBuilder>? configure = null)
+    internal async Task<Node> StartAsync(Action<AkkaConfigurationBuilder>? configure = null, TimeProvider? clock = null)
     {
-        var node = new Node(_server.Address!.Endpoints[0].Port, configure ?? (_ => { }));
+        var node = new Node(_server.Address!.Endpoints[0].Port, configure ?? (_ => { }), clock);
         lock (_nodes)
         {
             _nodes.Add(node);

@@ -121,10 +121,13 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
         Assert.IsType<MigrationReply.Accepted>(
             await new MigrationClient(cluster.Store.Etcd).AskAsync(new MigrationCommand.AddSource(source)));
         await App.UntilAsync("sources", all => $"{all[0]!["from"]}", "127.0.0.1:1");
+        RangeResponse stored = await cluster.Store.Etcd.Kv.GetAsync(KeyRange.Prefix("/dm/"));
+        Assert.DoesNotContain(stored.Kvs, pair =>
+            pair.Value.ToStringUtf8().Contains("hunter", StringComparison.Ordinal));
         string[] holders =
         [
-            .. from pair in (await cluster.Store.Etcd.Kv.GetAsync(KeyRange.Prefix("/dm/"))).Kvs
-               where pair.Value.ToStringUtf8().Contains("hunter", StringComparison.Ordinal)
+            .. from pair in stored.Kvs
+               where pair.Value.ToStringUtf8().Contains("$secret", StringComparison.Ordinal)
                select $"keys/value?key={Uri.EscapeDataString(pair.Key.ToStringUtf8())}",
         ];
 

@@ -41,10 +41,10 @@ public sealed class AccessTests : IAsyncLifetime
     [Theory]
     [InlineData("Host", "localhost:1", "200")]
     [InlineData("Host", "[::1]", "200")]
-    [InlineData("Host", "rebind.example", "403 AO-API-9502")]
-    [InlineData("X-Forwarded-For", "192.0.2.1", "403 AO-API-9502")]
-    [InlineData("Pretend-From", "192.0.2.1", "403 AO-API-9502")]
-    public async Task Until_the_application_says_who_may_see_it_only_its_own_machine_does(
+    [InlineData("Host", "rebind.example", "401 AO-API-9502")]
+    [InlineData("X-Forwarded-For", "192.0.2.1", "401 AO-API-9502")]
+    [InlineData("Pretend-From", "192.0.2.1", "401 AO-API-9502")]
+    public async Task In_Development_it_serves_its_own_machine_without_a_token(
         string header, string value, string answer)
     {
         await using App undecided = await StartAsync(_ => { });

@@ -152,26 +152,28 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
     }
 
     [Fact]
-    public async Task A_server_that_asks_for_a_token_gets_it_with_every_request()
+    public async Task A_link_signs_in_and_the_page_drops_its_data_when_the_token_ends()
     {
-        await using App app = await App.StartAsync(
-            (builder, address) => _store.Join(builder.Services, "a", address),
-            (web, _) => Microsoft.AspNetCore.Builder.UseExtensions.Use(web, (http, next) =>
-            {
-                if (!http.Request.Path.StartsWithSegments("/ao/api", StringComparison.Ordinal)
-                    || http.Request.Headers.Authorization == "Bearer secret")
-                {
-                    return next(http);
-                }
-
-                (http.Response.StatusCode, http.Response.Headers.WWWAuthenticate) = (401, "Bearer");
-                return Task.CompletedTask;
-            }));
+        using var secret = new SecretFile();
+        await using App app =
+            await App.StartAsync((builder, address) => _store.Join(builder.Services, "a", address), secret: secret);
         await using Tab tab = await browser.OpenAsync(app, "journal");
+        await tab.ShowsAsync("requires a token");
 
-        await tab.Page.GetByLabel("Token").FillAsync(" secret ");
+        await tab.Page.GotoAsync("about:blank");
+        await tab.Page.GotoAsync($"{app.Address}/ao/#token={secret.Token}");
+        await tab.ShowsAsync("Live");
+        Assert.Equal($"{app.Address}/ao/", await tab.Page.EvaluateAsync<string>("location.href"));
+        await tab.GoAsync("journal");
+        await tab.ShowsAsync("Its session has started.");
+
+        secret.Write("2");
+        await tab.ShowsAsync("The last token was rejected.");
+        await Expect(tab.Page.Locator("body")).Not.ToContainTextAsync("Its session has started.");
+        await Expect(tab.Page.Locator("body")).Not.ToContainTextAsync("/shop/");
+
+        await tab.Page.GetByLabel("Token").FillAsync($" {secret.Token} ");
         await tab.PressAsync("Enter");
-
         await tab.ShowsAsync("Live", "Its session has started.");
     }
 }

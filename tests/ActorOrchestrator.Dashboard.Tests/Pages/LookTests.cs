@@ -10,9 +10,10 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
     : IClassFixture<LookTests.BusyCluster>, IClassFixture<Browser>
 {
+    // The first two have both color schemes and both layouts.
     private static readonly ImmutableArray<(int Width, int Height, ColorScheme Scheme)> Screens =
     [
-        (1280, 800, ColorScheme.Light), (1280, 800, ColorScheme.Dark), (360, 740, ColorScheme.Dark),
+        (1280, 800, ColorScheme.Light), (360, 740, ColorScheme.Dark), (1280, 800, ColorScheme.Dark),
         (360, 740, ColorScheme.Light), (3840, 2160, ColorScheme.Light),
     ];
 
@@ -36,7 +37,8 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
         await Assertions.Expect(tab.Page.Locator(".loading")).ToHaveCountAsync(0);
 
         List<string> faults = [];
-        foreach ((int width, int height, ColorScheme scheme) in Screens.Take(page is "overview" or "locks" ? 5 : 4))
+        bool usesAllScreens = TestRun.IsLong || TestRun.IsRewriting || page is "overview" or "locks";
+        foreach ((int width, int height, ColorScheme scheme) in usesAllScreens ? Screens : Screens[..2])
         {
             string name = $"{page}-{width}-{scheme}".ToLowerInvariant();
             await tab.Page.SetViewportSizeAsync(width, height);

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -33,14 +34,20 @@ internal sealed class App : IAsyncDisposable
     /// <param name="map">Gets the application, and the routes of the dashboard.</param>
     /// <param name="address">Null for a free one.</param>
     /// <param name="isWebOnly">Whether it calls the Web package instead of the Dashboard package.</param>
+    /// <param name="secret">With it, the application runs in Production; without it, in Development.</param>
     public static async Task<App> StartAsync(
         Action<WebApplicationBuilder, string> add, Action<WebApplication, RouteGroupBuilder>? map = null,
-        string? address = null, bool isWebOnly = false)
+        string? address = null, bool isWebOnly = false, SecretFile? secret = null)
     {
         address ??= $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions { EnvironmentName = secret is null ? "Development" : "Production" });
         builder.Logging.ClearProviders();
         builder.Configuration.Sources.Clear();
+        builder.Configuration.AddInMemoryCollection([new(ClusterSecret.Setting, secret?.Path)]);
+
+        // In Development, ASP.NET Core answers a parameter that it cannot bind with its own page.
+        builder.Services.PostConfigure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = false);
         var interval = TimeSpan.FromMilliseconds(500);
         _ = isWebOnly
             ? builder.Services.AddActorOrchestratorWeb(o => o.Interval = interval)

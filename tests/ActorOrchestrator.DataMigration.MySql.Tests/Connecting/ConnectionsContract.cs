@@ -1,3 +1,7 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Tests.Checking;
@@ -15,6 +19,17 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Connecting;
 public sealed class ConnectionsContract(CheckedServers servers)
 {
     private const string Own = "ssl-cert: own.pem, ssl-key: own.key";
+    private const string OtherPin = "sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
+
+    private string Pin
+    {
+        get
+        {
+            using X509Certificate2 own =
+                X509CertificateLoader.LoadCertificateFromFile(Path.Combine(servers.Folder, "own.pem"));
+            return $"sha256:{Convert.ToHexStringLower(SHA256.HashData(own.RawData))}";
+        }
+    }
 
     [Theory]
     [InlineData("127.0.0.1", $"ssl-ca: ca.pem, verify-host: true, {Own}", true)]
@@ -36,13 +51,60 @@ public sealed class ConnectionsContract(CheckedServers servers)
         Exception? log = await Record.ExceptionAsync(async () =>
             await (await BinlogClient.ConnectAsync(ReplicationOptions.Of(server, 7), null, default)).DisposeAsync());
 
-        Assert.True(connects ? sql is null : sql is MySqlException, $"SQL: {sql}");
+        Assert.True(connects ? sql is null : sql is MySqlException or BinlogException, $"SQL: {sql}");
         Assert.True(connects ? log is null : log is BinlogException, $"Replication: {log}");
         if (security is Own)
         {
-            string advice = Connections.Explain(server, (MySqlException)sql!);
-            Assert.Contains("Set ssl-ca", advice, StringComparison.Ordinal);
+            Assert.Contains("security: { ssl-ca: ca.pem }", sql!.Message, StringComparison.Ordinal);
         }
+    }
+
+    [Theory]
+    [InlineData("tls: PIN", true)]
+    [InlineData($"tls: {OtherPin} PIN", true)]
+    [InlineData("tls: required", true)]
+    [InlineData("tls: verify, security: { ssl-ca: ca.pem }", true)]
+    [InlineData($"tls: {OtherPin}", false)]
+    [InlineData("tls: verify", false)]
+    public async Task Every_kind_of_connection_accepts_the_same_certificates_and_prints_the_same_line(
+        string setting, bool connects)
+    {
+        SourceConfig source = servers.ReadSource(
+            $"{CheckedServers.Login(servers.Source)}, {setting.Replace("PIN", Pin, StringComparison.Ordinal)}");
+        DatabaseServer server = source.From.Server!;
+
+        Exception? sql = await Record.ExceptionAsync(
+            async () => await (await Connections.OpenAsync(server, default)).DisposeAsync());
+        Exception? rows = await Record.ExceptionAsync(
+            async () => await (await TargetSession.OpenAsync(server, default)).DisposeAsync());
+        CheckVerdict added = await CommandCheck.TlsAsync(source, default);
+
+        Assert.Equal((connects, connects, connects), (sql is null, rows is null, added.HasPassed));
+        if (!connects)
+        {
+            Assert.All(
+                [sql!.Message, rows!.Message, added.Lines[0]],
+                said => Assert.Contains($"`tls: {Pin}` beside host", said, StringComparison.Ordinal));
+            Assert.Equal("AO-TGT-4702", Assert.IsType<RunnerException>(rows).Code);
+        }
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(", security: { ssl-ca: '' }")]
+    public async Task Beyond_loopback_a_server_without_a_setting_is_refused_and_tls_off_accepts_it(string setting)
+    {
+        DatabaseServer written = servers.ReadSource(CheckedServers.Login(servers.Target) + setting).From.Server!;
+        DatabaseServer server = written with { Host = "db.example" };
+
+        BinlogException refusal = await Assert.ThrowsAsync<BinlogException>(() => OpenAsync(server));
+
+        // MySQL generates a certificate; MariaDB does so from 11.4 on.
+        Assert.Matches("`tls: (off|sha256:[0-9a-f]{64})` beside host", refusal.Detail);
+        await (await OpenAsync(server with { Tls = "off" })).DisposeAsync();
+
+        Task<MySqlConnection> OpenAsync(DatabaseServer login) =>
+            Connections.OpenAsync(login, options => options.Server = servers.Target.Host, default);
     }
 
     [Fact]

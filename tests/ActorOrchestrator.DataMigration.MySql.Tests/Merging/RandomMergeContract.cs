@@ -16,5 +16,6 @@ public sealed class RandomMergeContract(SourceServers servers, ITestOutputHelper
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task Three_shards_that_run_one_history_at_any_distance_are_merged(string mode) =>
-        Seeds.ForEachAsync(2, async seed => output.WriteLine(await RandomMerge.RunAsync(servers, mode, seed)));
+        Seeds.ForEachAsync(
+            TestRun.IsLong ? 2 : 1, async seed => output.WriteLine(await RandomMerge.RunAsync(servers, mode, seed)));
 }

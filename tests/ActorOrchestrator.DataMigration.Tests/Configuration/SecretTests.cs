@@ -107,7 +107,19 @@ public sealed class SecretTests : IDisposable
         SourceConfig source = Read($"password: {OfDmctl}", Other).Value!;
 
         Assert.Equal(OfDmctl, source.From.Server!.Password!.Reveal());
-        Assert.Equal(["AO-CFG-4135"], StoredSecrets.Warnings(new AddSource(source), Other).Select(line => line[..11]));
+        Assert.Equal(["AO-CFG-4135"], StoredSecrets.Warnings(new AddSource(source)).Select(line => line[..11]));
+    }
+
+    [Fact]
+    public void A_password_that_only_looks_encrypted_is_kept_at_the_default_settings()
+    {
+        // Each of them would decrypt to one byte, which is readable in more than a third of the cases.
+        IEnumerable<string> passwords =
+            Enumerable.Range(0, 256).Select(last => Convert.ToBase64String([.. "sixteen bytes ok@"u8, (byte)last]));
+        var own = SecretKey.OfCluster(() => null);
+
+        Assert.All(passwords, password =>
+            Assert.Equal(password, Read($"password: '{password}'", own).Value!.From.Server!.Password!.Reveal()));
     }
 
     [Fact]
@@ -124,8 +136,7 @@ public sealed class SecretTests : IDisposable
                 new CommandRecord(StoredSecrets.Encrypted(command, Key)), DmJson.Default.CommandRecord);
             Assert.DoesNotContain(
                 "hunter2", $"{stored} {command} {JsonSerializer.Serialize(command)}", StringComparison.Ordinal);
-            Assert.Empty(StoredSecrets.Warnings(command, Key));
-            Assert.Equal(["AO-CFG-4134"], StoredSecrets.Warnings(command, null).Select(line => line[..11]));
+            Assert.Empty(StoredSecrets.Warnings(command));
         });
     }
 

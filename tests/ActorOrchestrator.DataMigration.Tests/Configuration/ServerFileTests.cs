@@ -53,6 +53,9 @@ public sealed class ServerFileTests
 
     [Theory]
     [InlineData("db3", "'db3:4000'", "target-database.host (t.yaml:6)")]
+    [InlineData("user: dm", "tls: yes", "target-database.tls (t.yaml:6)")]
+    [InlineData("user: dm", "tls: verify-ca", "target-database.tls")]
+    [InlineData("user: dm", "tls: required, security: { verify-host: true }", "target-database.security.verify-host")]
     [InlineData("4000", "70000", "target-database.port")]
     [InlineData("lock_wait_timeout", "'a b'", "target-database.session.a b")]
     [InlineData("binlog-pos", "binlog-position", "mysql-instances[0].meta (t.yaml:9)")]
@@ -68,7 +71,7 @@ public sealed class ServerFileTests
     [Theory]
     [InlineData("safe-mode:", "safe-mod:", "syncers.g.safe-mod has no effect: unknown")]
     [InlineData("lock_wait_timeout", "sql_mode", "session.sql_mode has no effect")]
-    [InlineData("user: dm", "security: { ssl-ca: '' }", "TLS is not used")]
+    [InlineData("host: db3", "host: localhost, security: { ssl-ca: '' }", "TLS is not used")]
     [InlineData("name: t", "name: t\nclean-dump-file: false", "clean-dump-file has no effect")]
     [InlineData("foreign_key_cascade", "free_space", "\"free_space\" has no effect")]
     public void A_field_without_effect_is_named(string before, string after, string warning) => Assert.Contains(
@@ -79,6 +82,22 @@ public sealed class ServerFileTests
     [InlineData("    syncer-thread:\u00A03")]
     public void An_invisible_character_is_named_with_its_line(string line) => Assert.StartsWith(
         "Line 11 has", Assert.Single(Read("    syncer-thread: 3", line).Errors).Fix, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("off", false)]
+    [InlineData("required", true)]
+    [InlineData("verify", true)]
+    [InlineData("sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff", true)]
+    public void A_tls_setting_is_stored_so_that_a_release_that_ignores_it_sends_no_plaintext(string mode, bool hasTls)
+    {
+        TaskConfig task = Read("user: dm", $"tls: {mode}").Value!;
+        TaskConfig stored = JsonSerializer.Deserialize(
+            JsonSerializer.Serialize(task, DmJson.Default.TaskConfig), DmJson.Default.TaskConfig)!;
+
+        DatabaseServer shown = TaskFile.Read($"{TaskFileWriter.Write(stored)}", "").Value!.TargetDatabase.Server!;
+
+        Assert.Equal((mode, hasTls), (shown.Tls, stored.TargetDatabase.Server!.Security is not null));
+    }
 
     [Fact]
     public void A_copy_of_some_rows_is_refused()

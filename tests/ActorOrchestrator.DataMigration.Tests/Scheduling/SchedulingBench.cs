@@ -42,14 +42,18 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
     /// <summary>How far the leader's wall clock is ahead.</summary>
     public TimeSpan WallClockError { get; set; }
 
+    /// <summary>With it, the next leader also encrypts what is stored.</summary>
+    public SecretKey? SecretKey { get; set; }
+
     /// <summary>Another leader takes over: it knows nothing but the store.</summary>
     public void ChangeLeader() => _leader = null;
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
         _leader ??= new MasterReactor(
-            Keys, options, new MasterWatch(Keys, options, Tester.Clock, NullLogger.Instance),
-            new SchedulerComponent());
+            Keys, options with { SecretKey = SecretKey ?? options.SecretKey },
+            new MasterWatch(Keys, options, Tester.Clock, NullLogger.Instance),
+            SecretKey is null ? [new SchedulerComponent()] : [new SchedulerComponent(), new EncryptionComponent()]);
         long before = GC.GetAllocatedBytesForCurrentThread();
         TickResult result = _leader.Tick(
             snapshot, context with { Now = context.Now + WallClockError, Elapsed = context.Elapsed });

@@ -16,7 +16,7 @@ public sealed class ApiServerTests
         await kube.ReadyAsync();
         string[] manifests = Checkout.Read("docs/operate/kubernetes.yaml").Split("\n---\n");
 
-        Assert.Equal(9, manifests.Length);
+        Assert.Equal(8, manifests.Length);
         foreach (string manifest in manifests)
         {
             string[] head = [.. manifest.Split('\n').Where(line => line is not ['#', ..]).Take(2)];

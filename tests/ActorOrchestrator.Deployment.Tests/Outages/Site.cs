@@ -15,7 +15,7 @@ internal sealed class Site : IAsyncDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("ao-site-").FullName;
     private readonly ImmutableArray<int> _ports = FreePorts.Take(8);
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = SecretFile.SignedInClient();
     private readonly List<ToolProcess> _nodes = [];
     private readonly List<IAsyncDisposable> _owned = [];
     private volatile int _hookAnswer = 200;

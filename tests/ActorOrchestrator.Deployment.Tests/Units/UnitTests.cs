@@ -1,6 +1,3 @@
-using System.Net;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Deployment.Tests.Outages;
 
@@ -13,15 +10,12 @@ namespace ActorOrchestrator.Deployment.Tests.Units;
 public sealed class UnitTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("ao-units-").FullName;
-    private bool _hasTls;
 
-    private string Scheme => _hasTls ? "https" : "http";
+    public UnitTests() => File.WriteAllText(Path.Combine(_folder, "secret.key"), new string('7', 64));
 
     [MachinesFact]
-    public async Task With_the_TLS_drop_in_a_backup_is_saved_and_a_client_without_a_certificate_is_refused()
+    public async Task A_backup_is_saved_and_a_client_without_the_secret_is_refused()
     {
-        _hasTls = true;
-        WriteCertificate();
         Directory.CreateDirectory(Path.Combine(_folder, "m3", "ao-backup"));
         await using var machines = new Machines();
         await machines.ConnectAsync();
@@ -36,8 +30,7 @@ public sealed class UnitTests : IDisposable
             await backup.EndAsync("the end of the backup");
             Assert.True(File.Exists(Path.Combine(_folder, "m3", "ao-backup", "latest.snap")), backup.Output);
         });
-        ToolProcess stranger = machines.Start(
-            "m2", [Site.Ao, "kv", "put", "a", "b", "--cacert", Path.Combine(_folder, "tls_ca.crt")], DefaultsOf("m2"));
+        ToolProcess stranger = machines.Start("m2", [Site.Ao, "kv", "put", "a", "b"], DefaultsOf("m2"));
         await stranger.EndAsync("the end of the put");
 
         Assert.NotEqual(0, stranger.ExitCode);
@@ -46,7 +39,6 @@ public sealed class UnitTests : IDisposable
     [MachinesFact]
     public async Task A_drain_from_one_machine_ends_the_node_of_another()
     {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "secret.key"), new string('7', 64));
         await using var machines = new Machines();
         await machines.ConnectAsync();
         _ = Machines.Names.Select(name => Start(machines, name, "ao-etcd.service")).ToArray();
@@ -62,7 +54,9 @@ public sealed class UnitTests : IDisposable
 
         async Task<(int, string)> RunAsync(params string[] words)
         {
-            ToolProcess ao = machines.Start("m1", [Site.Ao, .. words, "--timeout", "60s"], DefaultsOf("m1"));
+            ToolProcess ao = machines.Start(
+                "m1", [Site.Ao, .. words, "--timeout", "60s", "--secret-key-file", $"{_folder}/secret.key"],
+                DefaultsOf("m1"));
             await ao.EndAsync($"the end of ao {words[0]}");
             return (ao.ExitCode, ao.Output.Trim());
         }
@@ -81,35 +75,19 @@ public sealed class UnitTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     /// <summary>The file /etc/default/ao of installing.md.</summary>
-    private Dictionary<string, string> DefaultsOf(string machine) => new(StringComparer.Ordinal)
+    private static Dictionary<string, string> DefaultsOf(string machine) => new(StringComparer.Ordinal)
     {
         ["NODE_ADDRESS"] = Machines.AddressOf(machine),
         ["STORE_MEMBERS"] =
-            string.Join(',', Machines.Names.Select(name => $"{name}={Scheme}://{Machines.AddressOf(name)}:2380")),
+            string.Join(',', Machines.Names.Select(name => $"{name}=https://{Machines.AddressOf(name)}:2380")),
         ["AO_ENDPOINTS"] =
-            string.Join(',', Machines.Names.Select(name => $"{Scheme}://{Machines.AddressOf(name)}:2379")),
+            string.Join(',', Machines.Names.Select(name => $"https://{Machines.AddressOf(name)}:2379")),
     };
-
-    // One certificate is its own CA, and serves all three machines.
-    private void WriteCertificate()
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=member", key, HashAlgorithmName.SHA256);
-        var names = new SubjectAlternativeNameBuilder();
-        Machines.Names.ToList().ForEach(name => names.AddIpAddress(IPAddress.Parse(Machines.AddressOf(name))));
-        request.CertificateExtensions.Add(names.Build());
-        DateTimeOffset now = RealTime.Clock.GetUtcNow();
-        using X509Certificate2 certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
-        File.WriteAllText(Path.Combine(_folder, "tls_ca.crt"), certificate.ExportCertificatePem());
-        File.WriteAllText(Path.Combine(_folder, "tls_member.crt"), certificate.ExportCertificatePem());
-        File.WriteAllText(Path.Combine(_folder, "tls_member.key"), key.ExportPkcs8PrivateKeyPem());
-    }
 
     // The shell expands ${A} and $A as systemd does, as long as no value has a blank.
     private ToolProcess Start(Machines machines, string machine, string unit)
     {
-        string dropIn = _hasTls ? Checkout.Read("docs/operate/ao-tls.conf") : "";
-        string[] lines = (Checkout.Read($"docs/operate/{unit}") + dropIn).Replace("\\\n", "").Replace("%H", machine)
+        string[] lines = Checkout.Read($"docs/operate/{unit}").Replace("\\\n", "").Replace("%H", machine)
             .Replace("%d", _folder).Replace("/var/lib", $"{_folder}/{machine}").Replace("/opt/ao/ao", Site.Ao)
             .Split('\n');
         Dictionary<string, string> variables = DefaultsOf(machine);

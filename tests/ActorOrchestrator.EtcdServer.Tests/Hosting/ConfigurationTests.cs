@@ -10,7 +10,8 @@ namespace ActorOrchestrator.EtcdServer.Tests.Hosting;
 /// </summary>
 public sealed class ConfigurationTests
 {
-    private const string Three = "InitialCluster=a=http://a.shop:2380,b=http://b.shop:2380,c=http://10.0.0.3:7001";
+    private const string Three =
+        "InitialCluster=a=https://a.shop:2380,b=https://b.shop:2380,c=https://10.0.0.3:7001";
 
     [Fact]
     public void Each_kind_of_setting_is_read_and_lists_replace_their_defaults()
@@ -73,8 +74,8 @@ public sealed class ConfigurationTests
     }
 
     [Theory]
-    [InlineData("B", "b", "http://0.0.0.0:2379", "http://b.shop:2379", "http://0.0.0.0:2380")]
-    [InlineData("c", "c", "http://10.0.0.3:7000", "http://10.0.0.3:7000", "http://10.0.0.3:7001")]
+    [InlineData("B", "b", "https://0.0.0.0:2379", "https://b.shop:2379", "https://0.0.0.0:2380")]
+    [InlineData("c", "c", "https://10.0.0.3:7000", "https://10.0.0.3:7000", "https://10.0.0.3:7001")]
     public void A_member_takes_its_name_from_its_machine_and_its_addresses_from_the_cluster(
         string machine, string name, string listens, string advertises, string listensForPeers)
     {
@@ -83,7 +84,7 @@ public sealed class ConfigurationTests
         var plan = StorePlan.Of(options, hasConnectionString: false, machine);
 
         Assert.Null(plan.WhyNoServer);
-        Assert.Equal("http://a.shop:2379,http://b.shop:2379,http://10.0.0.3:7000", $"{plan.Members}");
+        Assert.Equal("https://a.shop:2379,https://b.shop:2379,https://10.0.0.3:7000", $"{plan.Members}");
         Assert.Equal(
             (name, listens, advertises, listensForPeers),
             (options.Name, $"{options.ListenClientUrls.Single()}", options.AdvertiseClientUrls.Single(),
@@ -105,8 +106,8 @@ public sealed class ConfigurationTests
 
     [Theory]
     [InlineData("Name=a", "No etcd is configured")]
-    [InlineData(Three + " ListenClientUrls=http://0.0.0.0:9", "expect this member at http://a.shop:2379")]
-    [InlineData(Three + " PeerTls:CertFile=c PeerTls:KeyFile=k", "would be open without TLS")]
+    [InlineData(Three + " ListenClientUrls=http://0.0.0.0:9", "expect this member at https://a.shop:2379")]
+    [InlineData("InitialCluster=a=https://a:2380,b=http://b:2380", "The member at http://b:2380 would let anyone")]
     [InlineData("InitialCluster=a=http://a:2380,b", "InitialCluster is 'b'")]
     public void Settings_that_cannot_work_together_are_refused(string settings, string says)
     {
@@ -116,9 +117,22 @@ public sealed class ConfigurationTests
         Assert.Contains(says, refused.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("http", "http://a:2379,http://b:2379")]
+    [InlineData("https", "https://a:2379,https://b:2379,http://a:2379,http://b:2379")]
+    public void Insecure_allows_plaintext_and_reaches_members_that_still_serve_it(string scheme, string endpoints)
+    {
+        EtcdServerOptions options = Bind($"Insecure=true InitialCluster=a={scheme}://a:2380,b={scheme}://b:2380");
+
+        var plan = StorePlan.Of(options, hasConnectionString: false, machine: "a");
+
+        new AccessRules(options).ThrowIfUnprotected();
+        Assert.Equal(endpoints, $"{plan.Members}");
+    }
+
     private static EtcdServerOptions Bind(string settings)
     {
-        var options = new EtcdServerOptions();
+        var options = new EtcdServerOptions { Secret = ClusterSecret.Find("never-read.key") };
         SectionBinder.Bind(SectionOf(settings), options);
         return options;
     }

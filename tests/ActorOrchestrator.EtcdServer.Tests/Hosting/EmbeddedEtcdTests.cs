@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.EtcdServer.Tests.Peers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -62,7 +63,8 @@ public sealed class EmbeddedEtcdTests : IDisposable
     [Fact]
     public async Task A_stop_ends_a_watch_with_the_status_at_which_clients_go_to_another_member()
     {
-        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(
+            new EtcdServerOptions { ListenClientUrls = { [0] = SocketCluster.Plain } });
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         using var watch = new HttpRequestMessage(HttpMethod.Post, $"{server.Address!.Endpoints[0]}/v3/watch")
         {
@@ -143,8 +145,12 @@ public sealed class EmbeddedEtcdTests : IDisposable
     public async Task A_token_lives_as_long_as_the_options_say()
     {
         var clock = new LeapingClock();
-        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(
-            new EtcdServerOptions { Time = clock, AuthTokenTtl = TimeSpan.FromSeconds(60) });
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(new EtcdServerOptions
+        {
+            Time = clock,
+            AuthTokenTtl = TimeSpan.FromSeconds(60),
+            ListenClientUrls = { [0] = SocketCluster.Plain },
+        });
         using var http = new HttpClient { BaseAddress = new Uri($"{server.Address}/v3/") };
         await PostAsync(http, "auth/user/add", """{"name":"root","password":"p"}""");
         await PostAsync(http, "auth/role/add", """{"name":"root"}""");

@@ -5,6 +5,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Tests.Grpc;
 using ActorOrchestrator.EtcdServer.Tests.Http;
+using ActorOrchestrator.EtcdServer.Tests.Peers;
 using Google.Protobuf;
 using KeyRange = ActorOrchestrator.Etcd.KeyRange;
 
@@ -37,7 +38,8 @@ public sealed class NewerClientTests
     [InlineData(false)]
     public async Task A_range_is_streamed_over_a_socket_and_in_the_process(bool isInside)
     {
-        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(
+            new EtcdServerOptions { ListenClientUrls = { [0] = SocketCluster.Plain } });
         await using var client = EtcdClient.Connect($"{server.Address}");
         await Txn.Of([.. Enumerable.Range(0, 100).Select(i => Op.Put($"/{i}", new string('x', 10_000)))])
             .CommitAsync(client.Kv);

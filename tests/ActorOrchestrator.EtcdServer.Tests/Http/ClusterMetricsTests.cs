@@ -70,7 +70,8 @@ public sealed class ClusterMetricsTests : IAsyncLifetime, IDisposable
     public async Task Operations_are_counted_once_and_of_a_transaction_only_those_that_it_took()
     {
         const string Key = """{"key":"eA=="}""";
-        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(
+            new EtcdServerOptions { ListenClientUrls = { [0] = SocketCluster.Plain } });
 
         await UseAsync(server);
         await PostAsync(server, "kv/txn", $$"""{"success":[{"requestRange":{{Key}}}]}""");

@@ -10,6 +10,9 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
     private readonly List<IAsyncDisposable> _started = [];
     private readonly Dictionary<string, string> _urls = new(StringComparer.Ordinal);
 
+    /// <summary>A free port for a test whose own client speaks HTTP.</summary>
+    public static EtcdEndpoint Plain { get; } = new("127.0.0.1", 0, Tls: false);
+
     public PemFolder Folder { get; } = new();
 
     public RecordingLog Log { get; } = new();
@@ -39,6 +42,7 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
             HeartbeatInterval = TimeSpan.FromMilliseconds(50),
             ElectionTimeout = TimeSpan.FromMilliseconds(500),
             InitialAdvertisePeerUrls = { [0] = UrlOf(name) },
+            ListenClientUrls = { [0] = Plain with { Tls = scheme is "https" } },
             Log = Log,
         };
         foreach (string member in cluster.Split(','))

@@ -127,6 +127,20 @@ public sealed class BackupTests
     });
 
     [Fact]
+    public async Task A_backup_is_taken_from_another_member_if_one_is_not_reached()
+    {
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
+        string endpoints = $"https://127.0.0.1:{FreePorts.Take(1)[0]},{server.Address}";
+
+        // Each client begins with a random endpoint.
+        for (int i = 0; i < 10; i++)
+        {
+            await using var client = EtcdClient.Connect(endpoints);
+            Assert.NotEmpty(await client.Maintenance.SnapshotAsync().ToListAsync());
+        }
+    }
+
+    [Fact]
     public void A_backup_needs_no_disk_and_counts_down_its_bytes() => OnLargeStore(async (server, disk, client) =>
     {
         int calls = disk.Calls;

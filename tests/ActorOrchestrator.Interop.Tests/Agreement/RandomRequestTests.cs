@@ -12,7 +12,7 @@ public sealed class RandomRequestTests
 {
     private const int Steps = 1_500;
 
-    public static TheoryData<int> Runs => [.. Seeds.Take(2)];
+    public static TheoryData<int> Runs => [.. Seeds.Take(TestRun.IsLong ? 2 : 1)];
 
     [Theory]
     [MemberData(nameof(Runs))]

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Dashboard.Contracts;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
@@ -9,7 +10,7 @@ internal sealed class AoNode : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    private readonly NodeClient _client = new(RealTime.Patience, new EtcdClientOptions().Time);
+    private readonly NodeClient _client = new(RealTime.Patience, RealTime.Clock, new WebSecurity());
 
     private AoNode(string name, ToolProcess process, MemberInfo member) =>
         (Name, Process, Member) = (name, process, member);

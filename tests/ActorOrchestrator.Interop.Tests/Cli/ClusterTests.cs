@@ -64,6 +64,19 @@ public sealed class ClusterTests : IDisposable
         Assert.False(Directory.Exists(Path.Combine(_folder.FullName, ".ao")));
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public async Task A_demo_whose_members_exit_before_one_leads_shows_their_output()
+    {
+        await using ToolProcess dev = Dev(
+            "--once --nodes 1 --dashboard off", variables: "ACTORORCHESTRATOR__MIGRATION__SESSIONTTL=never");
+
+        await dev.EndAsync("the end of the demo");
+
+        Assert.Contains("AO-CLI-9112", dev.Output, StringComparison.Ordinal);
+        Assert.Contains("SessionTtl", dev.Output, StringComparison.OrdinalIgnoreCase);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     /// <summary>Waits until all say the same.</summary>
@@ -101,6 +114,6 @@ public sealed class ClusterTests : IDisposable
         return ao.Output;
     }
 
-    private ToolProcess Dev(string words) =>
-        ToolProcess.Start("/bin/sh", ["-c", $"cd '{_folder.FullName}' && exec '{AoNode.Ao}' dev {words}"]);
+    private ToolProcess Dev(string words, string variables = "") => ToolProcess.Start(
+        "/bin/sh", ["-c", $"cd '{_folder.FullName}' && exec env {variables} '{AoNode.Ao}' dev {words}"]);
 }

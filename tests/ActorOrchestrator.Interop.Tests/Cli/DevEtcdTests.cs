@@ -72,15 +72,15 @@ public sealed class DevEtcdTests : IDisposable
 
     private string Data => Path.Combine(_folder.FullName, "data");
 
-    private static ImmutableArray<string> Program(bool isReal)
+    private static EtcdProgram Program(bool isReal)
     {
         if (!isReal)
         {
-            return DevEtcd.Embedded;
+            return EtcdProgram.Embedded(ClusterSecret.Find());
         }
 
         Prerequisites.Require("etcd");
-        return DevEtcd.Real;
+        return EtcdProgram.Real();
     }
 
     private static async Task UntilAsync(IEtcdClient client, DevEtcd etcd, params EtcdRole[] roles)

@@ -52,7 +52,7 @@ public sealed class SeveralMachinesTests
         var tls = new TlsFiles(folder.FullName);
         await using ServerProcess server = await ServerProcess.StartAsync();
         await using AoNode node = await AoNode.StartAsync(
-            server.Endpoint, "a", "--with", "dm,cdc", "--require-token", "--data", folder.FullName,
+            server.Endpoint, "a", "--with", "dm,cdc", "--data", folder.FullName,
             "--cert-file", tls.ServerCertificate, "--key-file", tls.ServerKey);
 
         string said = "";

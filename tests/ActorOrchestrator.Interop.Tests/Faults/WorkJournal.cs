@@ -25,6 +25,7 @@ internal sealed class WorkJournal : IAsyncDisposable
     private readonly WatchReader _watch;
     private readonly Dictionary<string, (long Step, long Revision)> _saves = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _claimLeases = new(StringComparer.Ordinal);
+    private readonly Dictionary<long, long> _lastBatches = [];
     private readonly Dictionary<string, long> _leases = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, long> _queue = [];
     private long _ended;
@@ -101,8 +102,17 @@ internal sealed class WorkJournal : IAsyncDisposable
             {
                 string job = kv.Key.ToText()[Checkpoints.Length..];
                 Assert.Equal(_claimLeases[job], puts.Single(put => Is(put, SessionMarkers)).Lease);
-                Assert.Equal(_saves.GetValueOrDefault(job).Step + 1, Number(kv));
+
+                // A batch whose answer was lost may be applied twice in a row.
+                (long step, long savedAt) = _saves.GetValueOrDefault(job);
+                bool isRepeated = Number(kv) == step && savedAt == _lastBatches.GetValueOrDefault(_claimLeases[job]);
+                Assert.Equal(isRepeated ? step : step + 1, Number(kv));
             }
+        }
+
+        foreach (KeyValue marker in puts.Where(put => Is(put, SessionMarkers)))
+        {
+            _lastBatches[marker.Lease] = revision;
         }
 
         foreach (Event change in changes)

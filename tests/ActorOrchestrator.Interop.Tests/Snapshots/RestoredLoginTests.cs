@@ -45,6 +45,6 @@ public sealed class RestoredLoginTests
             watching.Watch.Open(new WatchSpec(KeyRange.Prefix("/after")) { StartRevision = revision + 1 });
         await RealTime.Eventually(
             async () => Assert.Null(await Record.ExceptionAsync(() => writer.Kv.PutAsync("/after", "1").AsTask())));
-        await RealTime.Expect(watcher.ReadAllAsync().AnyAsync(batch => batch.Events.Any()).AsTask(), "the event");
+        await RealTime.Expect(watcher.ReadAllAsync().AnyAsync(batch => batch.Events.Count > 0).AsTask(), "the event");
     }
 }

@@ -1,4 +1,7 @@
+using System.Net.Sockets;
+using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Tests.Support;
+using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.MySql.Tests.Client;
 
@@ -42,11 +45,30 @@ public sealed class LoginContract(BinlogServer fixture) : BinlogRig(fixture)
             FailsAsync(BinlogErrorKind.TlsFailed, why, ReadAsync(null, Options() with { Tls = tls }));
 
         await RefusesAsync(misnamed, "does not name 'other.invalid'");
-        await RefusesAsync(new(), "trusted authority");
-        await RefusesAsync(untrusted with { Verification = TlsVerification.Authority }, "trusted authority");
+        await RefusesAsync(new(), "trusted root CA");
+        await RefusesAsync(untrusted with { Verification = TlsVerification.Authority }, "trusted root CA");
         await RefusesAsync(new() { CaFile = Fixture.PathOf("missing.pem") }, "missing.pem");
         await AcceptsAsync(Options() with { Tls = misnamed with { Verification = TlsVerification.Authority } });
         await AcceptsAsync(Options() with { Tls = untrusted with { Verification = TlsVerification.None } });
+    }
+
+    [Fact]
+    public async Task Beyond_loopback_an_unknown_server_is_refused_until_it_is_pinned_or_tls_is_disabled()
+    {
+        BinlogException refusal = await Assert.ThrowsAsync<BinlogException>(() => LogInAsync(null));
+
+        string pinned = refusal.Detail.Split('`')[1].Replace("Tls.Fingerprints = ", "", StringComparison.Ordinal);
+        await LogInAsync(new BinlogTlsOptions { Fingerprints = pinned });
+        await LogInAsync(new BinlogTlsOptions { Disabled = true });
+
+        // The socket leads to loopback, but the login is told another host.
+        async Task LogInAsync(BinlogTlsOptions? tls)
+        {
+            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(Server.Host, Server.Port);
+            using var channel = new PacketChannel(new NetworkStream(socket), TimeProvider.System);
+            await new Login(channel, Options() with { Host = "db.example", Tls = tls }).RunAsync(default);
+        }
     }
 
     [Fact]

@@ -7,13 +7,14 @@ namespace ActorOrchestrator.MySql.Tests.Client;
 [Trait(Tier.Name, Tier.Unit)]
 public sealed class WireTests
 {
-    private static readonly BinlogOptions Options = new() { User = "u", Password = "secret" };
+    private static readonly BinlogOptions Options = new() { Host = "localhost", User = "u", Password = "secret" };
     private static readonly byte[] Greeting = [10, .. "8.4\0"u8, .. new byte[44], .. "mysql_native_password\0"u8];
 
     [Fact]
     public async Task All_errors_of_the_options_come_at_once_without_secrets()
     {
-        BinlogOptions options = Options with { Port = 0, HeartbeatPeriod = default, Tls = new() { KeyPem = "secret" } };
+        BinlogOptions options =
+            Options with { Host = "", Port = 0, HeartbeatPeriod = default, Tls = new() { KeyPem = "secret" } };
 
         BinlogException error = await Assert.ThrowsAsync<BinlogException>(() => BinlogClient.ConnectAsync(options));
 

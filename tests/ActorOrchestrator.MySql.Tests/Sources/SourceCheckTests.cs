@@ -86,16 +86,6 @@ public sealed class SourceCheckTests
         words, State(Described.MySql(variables), new SourceTable(HasCascade: true)));
 
     [Theory]
-    [InlineData("db.example", false, true)]
-    [InlineData("192.0.2.7", false, true)]
-    [InlineData("192.0.2.7", true, false)]
-    [InlineData("LOCALHOST", false, false)]
-    [InlineData("::1", false, false)]
-    public void Plain_text_matters_beyond_this_machine(string host, bool hasTls, bool matters) => AssertSays(
-        matters ? "plain text" : null,
-        State(Described.MySql()) with { IsPlainText = SourceCheck.IsPlainText(host, hasTls) });
-
-    [Theory]
     [InlineData("ALTER TABLE t ADD SYSTEM VERSIONING", true)]
     [InlineData("create table t (v int with system /* and */ versioning)", true)]
     [InlineData("ALTER TABLE t DROP SYSTEM VERSIONING", false)]

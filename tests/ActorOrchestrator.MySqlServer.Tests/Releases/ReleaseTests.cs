@@ -45,7 +45,9 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
     [InlineData("5.7")]
     [InlineData("MariaDB")]
     public Task A_random_history_of_another_release_ends_with_equal_rows_and_keys(string release) =>
-        Seeds.ForEachAsync(2, seed => DifferentialRun.RunAsync(servers[release], servers.Target, seed), first: 4);
+        Seeds.ForEachAsync(
+            TestRun.IsLong ? 2 : 1, seed => DifferentialRun.RunAsync(servers[release], servers.Target, seed),
+            first: 4);
 
     [Fact]
     public Task The_folded_changes_of_a_paused_feed_of_5_7_equal_the_tables() =>

@@ -31,6 +31,28 @@ public sealed class FailedDeliveryTests
     }
 
     [Fact]
+    public async Task An_outage_of_many_jobs_logs_a_few_lines_and_how_many_were_left_out()
+    {
+        await using Mailroom room = await Mailroom.StartAsync(jobs => jobs.RedeliveryDelay = TimeSpan.FromHours(1));
+        room.Handle = (_, _) => throw new IOException("down");
+        foreach (string job in Enumerable.Range(0, 50).Select(number => $"job{number}"))
+        {
+            await room.Jobs.PutAsync(job, 0);
+            await room.Jobs.EnqueueAsync(job, new Note("x"));
+        }
+
+        await room.WaitAsync(70);
+
+        foreach (string code in (string[])["AO-JOB-0311", "AO-JOB-0331"])
+        {
+            string[] lines = [.. room.Cluster.Log.Select(line => $"{line}")
+                .Where(line => line.Contains(code, StringComparison.Ordinal))];
+            Assert.Equal(Limits.LinesAtOnce + 1, lines.Length);
+            Assert.Contains("40 more such lines about boxes", lines[^1], StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task No_command_is_overtaken_however_long_it_fails()
     {
         await using Mailroom room = await Mailroom.StartAsync(jobs => jobs.RedeliveryDelay = TimeSpan.FromHours(6));

@@ -102,7 +102,7 @@ public sealed class InboxLimitTests
         Task<bool>[] calls = room.Together(150, _ => room.Concurrent.EnqueueAsync("a", note));
 
         JobException refused = await Assert.ThrowsAsync<JobException>(() => calls[^1]);
-        Assert.Contains("four fifths of its quota", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("quota of 8 MiB, and the rest is kept", refused.Message, StringComparison.Ordinal);
         await room.Jobs.ResumeAsync("a");
         await room.WaitAsync(10);
         Assert.Equal(calls.Count(call => call.IsCompletedSuccessfully), await room.CountedAsync());

@@ -1,5 +1,3 @@
-using ActorOrchestrator.Context;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Simulation.Tests.Entities;
@@ -24,7 +22,7 @@ public sealed class EntityAlertTests
 
         await test.Cluster.RestartAsync(test.Cluster.Members[0]);
         await test.WaitAsync(50);
-        Alert alert = Assert.Single(Summarize(test).Alerts);
+        Alert alert = Assert.Single(test.Summarize().Alerts);
         Assert.Equal("entity logs", alert.Title);
         Assert.Matches("ann keeps failing.*down", alert.Text);
 
@@ -48,7 +46,7 @@ public sealed class EntityAlertTests
         await test.WaitAsync(300);
 
         Assert.Equal("0332 0333 0335 0336", CodesOf(test));
-        InboxTally tally = Assert.Single(Summarize(test).Inboxes).At(test.Now);
+        InboxTally tally = Assert.Single(test.Summarize().Inboxes).At(test.Now);
         Assert.Equal((8, 1, 5), (tally.Commands, tally.DeadLetters, tally.OldestAge.Minutes));
         Assert.InRange(Assert.Single(test.Keys("entity/report/")).Version, 1, 2);
     }
@@ -71,22 +69,46 @@ public sealed class EntityAlertTests
     }
 
     [Fact]
+    public async Task A_hung_handler_alerts_within_a_minute()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAwait = (_, _) => new TaskCompletionSource().Task;
+        test.Enqueue("ann", new AppendLater("1"));
+
+        await test.WaitAsync(45);
+
+        Assert.Contains(
+            "handler of ann is slow", Assert.Single(test.Summarize().Alerts).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_state_near_its_limit_alerts_across_a_takeover_until_it_shrinks()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAppend = (entity, text) => entity.State = [new string('x', text is "large" ? 210_000 : 209_000)];
+        test.Call("ann", "large");
+        await test.WaitAsync(11);
+        Assert.Single(test.Cluster.Log, line => $"{line}".Contains("state of logs/ann has", StringComparison.Ordinal));
+
+        await test.Cluster.RestartAsync(test.Cluster.Members[0]);
+        await test.WaitAsync(30);
+        Assert.Equal("0338", CodesOf(test));
+
+        test.Call("ann", "smaller");
+        await test.WaitAsync(11);
+        Assert.Equal("", CodesOf(test));
+    }
+
+    [Fact]
     public async Task A_command_for_a_misspelt_kind_alerts()
     {
         await using EntityCluster test = await EntityCluster.StartAsync(options: o => o.AddEntityClient<int>("lgos"));
 
         test.Cluster.Time.Run(() => test.Cluster.Members[0].Process.Entities<int>().EnqueueAsync("a", new Length()));
 
-        Assert.Equal("entity lgos", Assert.Single(Summarize(test).Alerts).Title);
+        Assert.Equal("entity lgos", Assert.Single(test.Summarize().Alerts).Title);
     }
 
     private static string CodesOf(EntityCluster test) =>
-        string.Join(' ', Summarize(test).Alerts.Select(alert => alert.Code?[^4..]));
-
-    private static JobSummary Summarize(EntityCluster test) => test.Cluster.Time.Run(async () =>
-    {
-        OrchestratorSetting setting = test.Cluster.Members[0].Process.Setting;
-        using var index = new JobIndexClient(setting.Etcd, new JobKeys(setting.Reserved.Root), setting.Time);
-        return await index.SummarizeAsync(test.Cluster.Etcd.Revision, InboxLimits.Of(setting.Options), default);
-    });
+        string.Join(' ', test.Summarize().Alerts.Select(alert => alert.Code?[^4..]));
 }

@@ -6,7 +6,8 @@ using ActorOrchestrator.Testing.Model;
 namespace ActorOrchestrator.Simulation.Tests.Entities;
 
 /// <summary>
-/// Goal: the rules of entities hold through faults of etcd and of processes, with constant passivation.
+/// Goal: the rules of entities hold on both paths of a call, through faults of etcd, of processes and of the network
+/// between them, with constant passivation.
 /// Method: callers repeat each id until it has a result. Each state lists its commands, and a reply is the position.
 /// </summary>
 public sealed class EntityChaosTests
@@ -19,8 +20,9 @@ public sealed class EntityChaosTests
     {
         var random = new Random(seed);
         var etcd = new ModelEtcdOptions { Seed = seed, Members = 3, Faults = ChaosPlan.Make(seed, random) };
+        var network = new CallNetwork { Delays = _ => DelaysOf(random) };
         await using EntityCluster test = await EntityCluster.StartAsync(
-            Configure, members: 3, etcd, o => o.AddJobClient<int>("jobs").AddMessage<Length>());
+            Configure, members: 3, etcd, o => network.AddTo(o.AddJobClient<int>("jobs").AddMessage<Length>()));
         List<(string Entity, string[] State)> seenByAsynchronous = [];
         HashSet<string> begun = new(StringComparer.Ordinal);
         test.OnAppend = (entity, text) => OnAppend(entity, text, isFirstRun: begun.Add(text));
@@ -36,7 +38,7 @@ public sealed class EntityChaosTests
             string entity = $"{random.Next(Entities)}";
             for (int i = random.Next(5); i > 0; i--)
             {
-                requests.Add(new Request(entity, $"{"psrtauom"[random.Next(8)]}{requests.Count}"));
+                requests.Add(new Request(entity, $"{"psrtauomnne"[random.Next(11)]}{requests.Count}"));
             }
 
             SendOpen(test, requests, random);
@@ -52,6 +54,7 @@ public sealed class EntityChaosTests
         }
 
         Verify(test, requests);
+        VerifyOrder(test, requests);
         Assert.DoesNotContain(test.ActiveIds, id => id is not Failing);
         Assert.All(seenByAsynchronous, seen =>
             Assert.Equal(seen.State, test.StateOf(seen.Entity).Split(' ').Take(seen.State.Length)));
@@ -64,8 +67,18 @@ public sealed class EntityChaosTests
         options.DuplicateWindow = TimeSpan.FromHours(1);
     }
 
+    // A frame is lost, arrives twice, arrives late or even after its call is forgotten, or is just delivered.
+    private static double[] DelaysOf(Random random) => random.Next(40) switch
+    {
+        0 => [],
+        1 => [0.001, random.NextDouble() * 3],
+        2 => [random.NextDouble() * 3],
+        3 => [random.Next(240)],
+        _ => [random.NextDouble() * 0.004],
+    };
+
     // The first letter says what it does: plain, send, remind, throw after both, await, send what is refused always or
-    // once, or make another entity fail for ever.
+    // once, make another entity fail for ever, have no id, or be enqueued.
     private static void OnAppend(EntityBehavior<List<string>> entity, string text, bool isFirstRun)
     {
         if (text[0] is 's' or 't')
@@ -100,10 +113,27 @@ public sealed class EntityChaosTests
         {
             if (request.Calls is [] || request.Calls[^1].IsCompleted || request.Caller!.IsDead)
             {
-                request.Caller = test.Cluster.Members[random.Next(3)].Process;
-                test.Cluster.Time.Inside(() => request.Calls.Add(request.SendAsync(request.Caller)));
+                Send(test, request, requests, test.Cluster.Members[random.Next(3)].Process);
+            }
+
+            // The next request then follows a confirmation at once, while the owner's watch may lag.
+            if (request is { Text: ['e', ..], Calls.Count: 1 })
+            {
+                test.Cluster.Time.RunUntil(() => request.Calls[0].IsCompleted);
             }
         }
+    }
+
+    private static void Send(EntityCluster test, Request request, List<Request> all, SimulatedProcess caller)
+    {
+        if (request.Calls is [])
+        {
+            request.Earlier.AddRange(all.Where(other => other.IsConfirmed));
+            request.Overlapping.AddRange(all.Where(other => other.Caller == caller && !other.Calls[^1].IsCompleted));
+        }
+
+        request.Caller = caller;
+        test.Cluster.Time.Inside(() => request.Calls.Add(request.SendAsync(caller)));
     }
 
     private static async Task FailMemberAsync(EntityCluster test, Random random)
@@ -139,23 +169,25 @@ public sealed class EntityChaosTests
     private static void Verify(EntityCluster test, List<Request> requests)
     {
         Assert.All(requests, request => Assert.True(request.HasResult, $"{request.Text} has no result."));
-        Request[] applied = [.. requests.Where(request => request.Text[0] is not ('t' or 'u'))];
-        IEnumerable<string> texts = applied.Select(request => request.Text);
+        string[] stored = [.. Enumerable.Range(0, Entities)
+            .SelectMany(entity => test.StateOf($"{entity}").Split(' ', StringSplitOptions.RemoveEmptyEntries))];
+
+        // A call without an id is not repeated. If it has failed, it is applied once or not at all.
+        Request[] applied = [.. requests.Where(request => request.IsConfirmed)];
+        IEnumerable<string> unknown = requests.Where(request => request is { HasId: false, IsConfirmed: false })
+            .Select(request => request.Text).Intersect(stored, StringComparer.Ordinal);
+        IEnumerable<string> texts = applied.Select(request => request.Text).Concat(unknown);
         IEnumerable<string> effects = texts.Where(text => text[0] is 's' or 'r').Select(text => $"+{text}");
-        IEnumerable<string> stored = Enumerable.Range(0, Entities)
-            .SelectMany(entity => test.StateOf($"{entity}").Split(' ', StringSplitOptions.RemoveEmptyEntries));
         Assert.Equal(texts.Concat(effects).Order(StringComparer.Ordinal), stored.Order(StringComparer.Ordinal));
 
-        // The key of an id was last written by the commit that stored its command.
-        var storedAt = test.Keys("seen/").ToDictionary(
-            seen => InboxKeys.StampOf(seen.Key.ToStringUtf8()), seen => seen.ModRevision, StringComparer.Ordinal);
-        foreach (Request request in applied)
+        foreach (Request request in applied.Where(request => request.Text[0] is not 'e'))
         {
-            string[] state = test.StateOf(request.Entity).Split(' ');
             int reply = test.Cluster.Time.Run(() => request.Calls[^1]);
-            Assert.Equal(request.Text, state[reply - 1]);
-            Assert.Equal(reply, test.Cluster.Time.Run(() => request.SendAsync(test.Cluster.Members[0].Process)));
-            Assert.DoesNotContain(state[..reply], text => storedAt.GetValueOrDefault(text) > storedAt[request.Text]);
+            Assert.Equal(request.Text, test.StateOf(request.Entity).Split(' ')[reply - 1]);
+            if (request.HasId)
+            {
+                Assert.Equal(reply, test.Cluster.Time.Run(() => request.SendAsync(test.Cluster.Members[0].Process)));
+            }
         }
 
         int blocked = texts.Count(text => text[0] is 'm');
@@ -164,16 +196,58 @@ public sealed class EntityChaosTests
         Assert.DoesNotContain(test.Cluster.Log, line => $"{line}".Contains("AO-JOB-0311", StringComparison.Ordinal));
     }
 
-    private sealed record Request(string Entity, string Text)
+    private static void VerifyOrder(EntityCluster test, List<Request> requests)
     {
+        foreach (IGrouping<string, Request> same in requests.GroupBy(one => one.Entity, StringComparer.Ordinal))
+        {
+            string[] state = test.StateOf(same.Key).Split(' ');
+            foreach (Request request in same.Where(request => request.IsConfirmed))
+            {
+                // Of one process's commands, only those keep their order that it has not had to repeat.
+                IEnumerable<Request> sentBefore =
+                    request.Overlapping.Where(other => other is { IsConfirmed: true, Calls.Count: 1 });
+                IEnumerable<string> before = request.Earlier.Concat(sentBefore).Select(other => other.Text);
+                Assert.Empty(state[Array.IndexOf(state, request.Text)..].Intersect(before, StringComparer.Ordinal));
+            }
+        }
+    }
+
+    private sealed class Request(string entity, string text)
+    {
+        public string Entity => entity;
+
+        public string Text => text;
+
+        public bool HasId => text[0] is not 'n';
+
         public List<Task<int>> Calls { get; } = [];
 
         public SimulatedProcess? Caller { get; set; }
 
-        public bool HasResult => Calls is [.., var last] && (last.IsCompletedSuccessfully
-            || (Text[0] is not 'o' && last.Exception?.InnerException is JobException { Code: "AO-JOB-0323" }));
+        /// <summary>The requests that were confirmed when it was first sent.</summary>
+        public List<Request> Earlier { get; } = [];
 
-        public Task<int> SendAsync(SimulatedProcess caller) => caller.Entities<List<string>>()
-            .CallAsync<int>(Entity, Text[0] is 'a' ? new AppendLater(Text) : new Append(Text), id: Text);
+        /// <summary>Those that the same process had under way then.</summary>
+        public List<Request> Overlapping { get; } = [];
+
+        public bool IsConfirmed => Calls is [.., { IsCompletedSuccessfully: true }];
+
+        public bool HasResult => Calls is [.., var last]
+            && (!HasId
+                || IsConfirmed
+                || (text[0] is not 'o' && last.Exception?.InnerException is JobException { Code: "AO-JOB-0323" }));
+
+        public async Task<int> SendAsync(SimulatedProcess caller)
+        {
+            IEntities<List<string>> entities = caller.Entities<List<string>>();
+            if (text[0] is 'e')
+            {
+                await entities.EnqueueAsync(entity, new Append(text), id: text).ConfigureAwait(false);
+                return 0;
+            }
+
+            object command = text[0] is 'a' ? new AppendLater(text) : new Append(text);
+            return await entities.CallAsync<int>(entity, command, HasId ? text : null).ConfigureAwait(false);
+        }
     }
 }

@@ -1,6 +1,9 @@
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Simulation.Tests.Durable;
 using ActorOrchestrator.Testing.Model;
 
@@ -46,10 +49,10 @@ internal sealed class EntityCluster : IAsyncDisposable
 
     public static async Task<EntityCluster> StartAsync(
         Action<EntityOptions<List<string>>>? configure = null, int members = 1, ModelEtcdOptions? etcd = null,
-        Action<OrchestratorOptions>? options = null)
+        Action<OrchestratorOptions>? options = null, IServiceProvider? services = null)
     {
         var started = new EntityCluster();
-        started.Cluster = await TestCluster.StartAsync(members, etcd: etcd, configure: o =>
+        started.Cluster = await TestCluster.StartAsync(services, members, etcd: etcd, configure: o =>
         {
             EntityKind.AddTo<List<string>>(o, Kind, Configure, behavior => new Instance(started, behavior));
             options?.Invoke(o);
@@ -91,6 +94,25 @@ internal sealed class EntityCluster : IAsyncDisposable
     public T Repair<T>(Func<EntityRepairClient, Task<T>> change) =>
         Cluster.Time.Run(() => change(new EntityStoreClient(Jobs.Inboxes, Kind).Repairs));
 
+    /// <summary>Moves the wall clock, and waits for the timers that notice it.</summary>
+    public Task SkipAsync(TimeSpan time)
+    {
+        Cluster.Time.JumpWallClock(time);
+        return WaitAsync(30);
+    }
+
+    /// <summary>An entity that the first member runs, or one that it does not run.</summary>
+    public string FindEntity(bool isLocal) => Enumerable.Range(0, 100).Select(number => $"e{number}").First(id =>
+        Cluster.Members[0].Process.Setting.Entities.Partitions.Find(Kind, EntityHash.Of(id)) is not null == isLocal);
+
+    /// <summary>Starts a call, which completes when the time moves.</summary>
+    public Task<int> Begin(string entity, object command, string? id = null)
+    {
+        Task<int> call = null!;
+        Cluster.Time.Inside(() => call = Client.CallAsync<int>(entity, command, id));
+        return call;
+    }
+
     public KeyValue[] Keys(string prefix)
     {
         IEtcdClient etcd = Cluster.Members.First(member => member.IsRunning).Etcd;
@@ -99,6 +121,14 @@ internal sealed class EntityCluster : IAsyncDisposable
 
     public void Put(string key, string value) =>
         Cluster.Time.Run(() => Cluster.Members[0].Etcd.Kv.PutAsync(Mailroom.Root + key, value).AsTask());
+
+    /// <summary>As the leader does it.</summary>
+    public JobSummary Summarize() => Cluster.Time.Run(async () =>
+    {
+        OrchestratorSetting setting = Cluster.Members[0].Process.Setting;
+        using var index = new JobIndexClient(setting.Etcd, new JobKeys(setting.Reserved.Root), setting.Time);
+        return await index.SummarizeAsync(Cluster.Etcd.Revision, InboxLimits.Of(setting.Options), default);
+    });
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 
@@ -143,8 +173,8 @@ internal sealed class EntityCluster : IAsyncDisposable
     }
 }
 
-internal sealed record Append(string Text);
+internal sealed record Append(string Text) : IEntityCommand<List<string>, int>;
 
-internal sealed record AppendLater(string Text);
+internal sealed record AppendLater(string Text) : IEntityCommand<List<string>, int>;
 
 internal sealed record Length;

@@ -76,7 +76,7 @@ public sealed class EntityHandlerTests
 
         JobException refusal = Assert.Throws<JobException>(() => test.Call("ann", "x"));
 
-        Assert.EndsWith("for Probe. Add one with Command<Probe>.", refusal.Message, StringComparison.Ordinal);
+        Assert.EndsWith("for Probe. Add one with On or Command.", refusal.Message, StringComparison.Ordinal);
         Assert.Equal((0, ""), (test.InboxOf("ann").Entries.Length, test.StateOf("ann")));
     }
 

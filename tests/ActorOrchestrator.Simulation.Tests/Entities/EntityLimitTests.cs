@@ -111,6 +111,17 @@ public sealed class EntityLimitTests
         Assert.Equal((1, true), (test.Call("a", "1", id: "x"), test.Run(client => client.DeleteAsync("a"))));
     }
 
+    [Fact]
+    public async Task A_sent_command_that_is_too_large_fails_only_its_handler()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAppend = (entity, _) => entity.Send(EntityCluster.Kind, "b", new AppendLater(new string('x', 70_000)));
+
+        JobException failure = Assert.Throws<JobException>(() => test.Call("a", "1"));
+
+        Assert.Equal(("AO-JOB-0323", ""), (failure.Code, test.StateOf("a")));
+    }
+
     // Small commands make large states.
     private static async Task<EntityCluster> StartSmallAsync(Action<OrchestratorOptions>? options = null)
     {

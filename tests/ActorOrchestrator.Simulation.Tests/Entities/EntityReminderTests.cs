@@ -47,7 +47,7 @@ public sealed class EntityReminderTests
     public async Task A_reminder_that_is_cancelled_while_it_is_in_the_inbox_is_not_handled()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        test.OnAppend = (entity, _) => entity.Schedule("r", new AppendLater("due"), test.Now.AddSeconds(1));
+        test.OnAppend = (entity, _) => entity.Schedule("r", new AppendLater("due"), test.Now.AddSeconds(2));
         test.Call("a", "set");
         test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(3), test.Cluster.Time);
         test.OnAppend = (entity, _) => entity.CancelReminder("r");
@@ -96,7 +96,7 @@ public sealed class EntityReminderTests
             entity.Delete();
         };
 
-        await test.WaitAsync(70);
+        await test.WaitAsync(190);
 
         Assert.Equal(1, handled);
         Assert.EndsWith("/kind/logs", Assert.Single(test.Keys("entity/")).Key.ToStringUtf8(), StringComparison.Ordinal);

@@ -20,6 +20,7 @@ public sealed class PartitionTests
         await test.WaitAsync(121);
 
         Assert.Equal(0, test.Active);
+        await test.WaitAsync(60);
         KeyValue layout = Assert.Single(test.Keys("entity/").Concat(test.Keys("seen/")).Concat(test.Keys("expiry/")));
         Assert.Equal("""{"version":1,"hash":"sha256-48","partitions":1}""", layout.Value.ToStringUtf8());
     }

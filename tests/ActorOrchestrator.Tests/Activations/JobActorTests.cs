@@ -195,7 +195,9 @@ public sealed class JobActorTests
         await service.AddAsync("b");
 
         string warning = await service.UntilHealthAsync("ready", HealthStatus.Degraded, "b");
-        Assert.Matches("^AO-JOB-0314 .* 3 MiB of its quota of 4 MiB.*--auto-compaction-retention", warning);
+        Assert.Matches(
+            @"^AO-JOB-0314 .* 8\d% of its quota of 4 MiB\. Estimated MiB: history .*--auto-compaction-retention",
+            warning);
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class EntityActorTests
         async Task<long> CountAsync()
         {
             var store = new EntityStoreClient(new JobClient(service.Etcd, KeyPrefix.Of("/app/")).Inboxes, "accounts");
-            return (await store.ListPageAsync(1, after: null, default)).Remaining;
+            return await store.CountAsync(after: null, default);
         }
     }
 

@@ -91,7 +91,12 @@ public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IA
         await _host.AdvanceCalendarAsync(TimeSpan.FromMinutes(9));
         Assert.Equal(1, await Counters.CallAsync<int>("a", 1, id: "again"));
 
-        await _host.AdvanceCalendarAsync(TimeSpan.FromMinutes(9));
+        await _host.AdvanceCalendarAsync(TimeSpan.FromHours(23));
+        JobException applied =
+            await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync<int>("a", 1, id: "again"));
+        Assert.Equal(JobException.AlreadyAppliedCode, applied.Code);
+
+        await _host.AdvanceCalendarAsync(TimeSpan.FromHours(3));
         Assert.Equal(2, await Counters.CallAsync<int>("a", 1, id: "again"));
     }
 

@@ -68,6 +68,9 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     [InlineData("ConnectionStrings:etcd=", "ConnectionStrings:etcd is invalid")]
     [InlineData("EmbeddedEtcd:Quota=1", "EmbeddedEtcd:Quota is not a setting")]
     [InlineData("ConnectionString:etcd=http://127.0.0.1:9", "Did you mean ConnectionStrings:etcd?")]
+    [InlineData("EmbeddedEtcd:InitialCluster=a=http://127.0.0.1:9,b=http://127.0.0.2:9", "EmbeddedEtcd:Insecure")]
+    [InlineData("EmbeddedEtcd:InitialCluster=b=https://b.invalid:9,c=https://c.invalid:9", "ao secret create")]
+    [InlineData("AO_SECRET_KEY_FILE=missing.key", "missing.key cannot be used")]
     public async Task A_wrong_setting_stops_the_host_and_is_named(string setting, string says)
     {
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => StartAsync("a", setting));
@@ -126,7 +129,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     public async Task A_replica_whose_member_is_cut_off_is_not_ready_and_the_others_name_it()
     {
         var tls = new TlsFiles(_folder.FullName, peerNames: "member");
-        string cluster = ThreeMembers().Replace("http:", "https:", StringComparison.Ordinal);
+        string cluster = ThreeMembers();
         string[] endpoints =
             [.. cluster.Split(',').Select(member => $"https://127.0.0.1:{new Uri(member.Split('=')[^1]).Port - 1}")];
         string connection = $"Endpoints={string.Join(',', endpoints)};CaFile={tls.CaFile};"
@@ -182,7 +185,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         }
 
         return "EmbeddedEtcd:InitialCluster="
-            + string.Join(',', "abc".Select((name, i) => $"{name}=http://127.0.0.1:{peerPorts[i]}"));
+            + string.Join(',', "abc".Select((name, i) => $"{name}=https://127.0.0.1:{peerPorts[i]}"));
     }
 
     private string FolderOf(string name) => Path.Combine(_folder.FullName, name);

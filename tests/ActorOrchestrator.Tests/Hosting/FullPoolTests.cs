@@ -54,7 +54,7 @@ public sealed class FullPoolTests
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());
         await using var proxy = new TcpProxy(new Uri($"{etcd.Address}").Port);
         await using var client = EtcdClient.Connect($"{etcd.Address}");
-        await using ToolProcess leader = Program.Start(nameof(StarvedLeader), $"http://127.0.0.1:{proxy.Port}");
+        await using ToolProcess leader = Program.Start(nameof(StarvedLeader), $"https://127.0.0.1:{proxy.Port}");
         await leader.LineAsync(line => line is "full", "its tenure");
         long[] before = await LeasesAsync();
 

@@ -157,7 +157,7 @@ public sealed class WrongStoreTests : IDisposable
             await idle.Services.GetRequiredService<IEntities<long>>().CallAsync<long>("ann", new Deposit(0));
             await using var client = EtcdClient.Connect($"{idle.Services.GetRequiredService<EtcdAddress>()}");
             await client.Kv.PutAsync("/other/key", "value");
-            foreach (string folder in (string[])["state", "reply"])
+            foreach (string folder in (string[])["state", "reply", "recent"])
             {
                 var range = KeyRange.Prefix($"/bank/__ao__/jobs/entity/{folder}/");
                 await client.Kv.DeleteRangeAsync(new DeleteRangeRequest { Key = range.Key, RangeEnd = range.End });
@@ -212,7 +212,7 @@ public sealed class WrongStoreTests : IDisposable
         await CreatePrivateStoreAsync();
         string[] files = FilesOf(_root.FullName);
         ImmutableArray<int> ports = FreePorts.Take(3);
-        string cluster = string.Join(',', "abc".Select((name, i) => $"{name}=http://127.0.0.1:{ports[i]}"));
+        string cluster = string.Join(',', "abc".Select((name, i) => $"{name}=https://127.0.0.1:{ports[i]}"));
         string[] member = isMember ? [$"EmbeddedEtcd:InitialCluster={cluster}", "EmbeddedEtcd:Name=b"] : [];
 
         ServerException refused = await RefusedAsync([$"EmbeddedEtcd:DataDir={PathOf(folder)}", .. member]);

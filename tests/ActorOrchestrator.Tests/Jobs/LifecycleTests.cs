@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Jobs.Ownership;
 
 namespace ActorOrchestrator.Tests.Jobs;
@@ -15,10 +16,13 @@ public sealed class LifecycleTests
     [Fact]
     public void A_claim_follows_its_diagram() => Check<OwnershipState>(OwnershipTransitions.TransitionTo);
 
-    private static void Check<TState>(Func<TState, TState, TState> transition)
+    [Fact]
+    public void An_entity_follows_its_diagram() => Check<EntityPhase>(EntityPhases.TransitionTo, "entities.md");
+
+    private static void Check<TState>(Func<TState, TState, TState> transition, string file = "jobs.md")
         where TState : struct, Enum
     {
-        string page = File.ReadAllText(Checkout.PathOf("docs/contributing/jobs.md"));
+        string page = File.ReadAllText(Checkout.PathOf($"docs/contributing/{file}"));
         foreach (TState from in Enum.GetValues<TState>())
         {
             foreach (TState to in Enum.GetValues<TState>())

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator;
 
 namespace Benchmarks.Entities;
@@ -5,6 +6,9 @@ namespace Benchmarks.Entities;
 /// <param name="Commands">How many deposits and transfers were applied.</param>
 internal readonly record struct Balance(long Cents, int Commands)
 {
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Ballast { get; init; }
+
     public Balance Add(long cents) => new(Cents + cents, Commands + 1);
 }
 
@@ -14,6 +18,13 @@ internal sealed record Transfer(string To, long Cents);
 
 /// <summary>Changes nothing. Its reply shows that the earlier commands of the account are committed.</summary>
 internal sealed record Flush;
+
+/// <summary>Makes an account large, slow or failing.</summary>
+internal sealed record Trouble(int StateBytes = 0, int Seconds = 0, bool Fails = false, string Padding = "")
+{
+    /// <summary>How the ids of the accounts that handle it begin.</summary>
+    public const string Prefix = "trouble";
+}
 
 internal sealed class Account : EntityActor<Balance>
 {
@@ -25,11 +36,19 @@ internal sealed class Account : EntityActor<Balance>
         : base(default)
     {
         Command<Flush, Balance>(_ => State);
-        Command<Deposit, long>(deposit =>
+        if (Id.Contains(DepositLoad.AsyncAccount, StringComparison.Ordinal))
         {
-            State = State.Add(deposit.Cents);
-            return State.Cents;
-        });
+            Command<Deposit, long>(async deposit =>
+            {
+                await Task.Yield();
+                return Add(deposit);
+            });
+        }
+        else
+        {
+            Command<Deposit, long>(Add);
+        }
+
         Command<Transfer, Balance>(transfer =>
         {
             State = State.Add(-transfer.Cents);
@@ -39,9 +58,28 @@ internal sealed class Account : EntityActor<Balance>
             return State.Cents >= -Overdraft ? State : throw new InvalidOperationException($"Overdrawn: {State}.");
         });
         RunAhead<Transfer>();
-        if (Id is DepositLoad.AccountThatRunsAhead)
+        if (Id.StartsWith(Trouble.Prefix, StringComparison.Ordinal))
+        {
+            Command<Trouble>(SufferAsync);
+        }
+
+        if (Id.EndsWith(DepositLoad.AccountThatRunsAhead, StringComparison.Ordinal))
         {
             RunAhead<Deposit>();
         }
+    }
+
+    private async Task SufferAsync(Trouble trouble)
+    {
+        await Task.Delay(TimeSpan.FromSeconds(trouble.Seconds), CancellationToken);
+        State = trouble.Fails
+            ? throw new TimeoutException("The database is down.")
+            : State.Add(cents: 1) with { Ballast = new string('x', trouble.StateBytes) };
+    }
+
+    private long Add(Deposit deposit)
+    {
+        State = State.Add(deposit.Cents);
+        return State.Cents;
     }
 }

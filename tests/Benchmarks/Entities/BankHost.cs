@@ -1,4 +1,5 @@
 using ActorOrchestrator;
+using ActorOrchestrator.Cluster;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.EtcdServer;
@@ -7,6 +8,7 @@ using Benchmarks.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace Benchmarks.Entities;
 
@@ -15,11 +17,20 @@ internal sealed record BankSettings(string Name, string Etcd)
 {
     public bool IsClient { get; init; }
 
+    /// <summary>Whether calls to other processes go through etcd.</summary>
+    public bool StoresCalls { get; init; }
+
     /// <summary>If set, the host runs the embedded server at <see cref="Etcd"/>, with its data here.</summary>
     public string? EmbeddedFolder { get; init; }
 
     /// <summary>Short sessions and constant passivation, instead of the default options.</summary>
     public bool ExpectsFaults { get; init; }
+
+    /// <summary>The connection string of a PostgreSQL for <see cref="BalanceRows"/>; null for no projection.</summary>
+    public string? ProjectsTo { get; init; }
+
+    /// <summary>For a host in a process of its own; 0 for none.</summary>
+    public ulong HeapLimitBytes { get; init; }
 }
 
 /// <summary>A host that runs the accounts, or only calls them.</summary>
@@ -45,6 +56,11 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
         {
             builder.Services.AddEmbeddedEtcd(
                 folder, server => server.ListenClientUrls.Add(EtcdEndpoint.Parse(settings.Etcd)));
+        }
+
+        if (settings.ProjectsTo is { } postgres)
+        {
+            builder.Services.AddSingleton(_ => NpgsqlDataSource.Create(postgres));
         }
 
         builder.Services.AddActorOrchestrator("app", options => Configure(options, settings));
@@ -89,6 +105,16 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
         else
         {
             options.UseEmbeddedEtcd();
+        }
+
+        if (!settings.StoresCalls)
+        {
+            options.UseDirectCalls("127.0.0.1");
+        }
+
+        if (settings.ProjectsTo is not null)
+        {
+            options.AddProjection<BalanceRows, Balance>(BalanceRows.Name);
         }
 
         Action<EntityOptions<Balance>>? configure = null;

@@ -15,7 +15,14 @@ internal static class BankProgram
 
     public static async Task RunAsync(string settings)
     {
-        await using BankHost bank = await BankHost.StartAsync(JsonSerializer.Deserialize<BankSettings>(settings)!);
+        BankSettings own = JsonSerializer.Deserialize<BankSettings>(settings)!;
+        if (own.HeapLimitBytes > 0)
+        {
+            AppContext.SetData("GCHeapHardLimit", own.HeapLimitBytes);
+            GC.RefreshMemoryLimit();
+        }
+
+        await using BankHost bank = await BankHost.StartAsync(own);
         var load = new DepositLoad(bank.DepositAsync, async id => (await bank.Accounts.GetStateAsync(id)).Cents);
         Console.WriteLine("done 0");
         await await Task.WhenAny(bank.WaitForShutdownAsync(), MemberProgram.ServeAsync(async command => command switch

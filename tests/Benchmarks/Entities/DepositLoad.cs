@@ -9,6 +9,10 @@ internal enum Workload
     HotAccount,
     HotAccountThatRunsAhead,
     NewAccounts,
+    AsyncHandlers,
+
+    /// <summary><see cref="DepositLoad.CallsForMemory"/> calls to 100 accounts, without a warm-up.</summary>
+    Memory,
 }
 
 /// <summary>The callers of both entities and Orleans.</summary>
@@ -17,7 +21,9 @@ internal enum Workload
 internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string, Task<long>> readStored)
 {
     public const int Callers = 64;
+    public const int CallsForMemory = 400_000;
     public const string AccountThatRunsAhead = "hot-ahead";
+    public const string AsyncAccount = "async";
 
     private const int NewAccountsPerRound = 2_500;
 
@@ -31,6 +37,11 @@ internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string,
     /// <exception cref="InvalidOperationException">A reply or a stored balance is wrong.</exception>
     public async Task<double> MeasureAsync(Workload workload)
     {
+        if (workload is Workload.Memory)
+        {
+            return await RateAsync(OneOfHundred, TimeSpan.MaxValue, CallsForMemory);
+        }
+
         if (_replies.IsEmpty)
         {
             await RateAsync(OneOfHundred, WarmUp);
@@ -42,6 +53,7 @@ internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string,
             rates.Add(await (workload switch
             {
                 Workload.HundredAccounts => RateAsync(OneOfHundred, RoundTime),
+                Workload.AsyncHandlers => RateAsync(call => AsyncAccount + OneOfHundred(call), RoundTime),
                 Workload.HotAccount => RateAsync(_ => "hot", RoundTime),
                 Workload.HotAccountThatRunsAhead => RateAsync(_ => AccountThatRunsAhead, RoundTime),
                 _ => RateAsync(call => $"new{round}-{call}", TimeSpan.MaxValue, NewAccountsPerRound),
@@ -66,7 +78,8 @@ internal sealed class DepositLoad(Func<string, Task<long>> deposit, Func<string,
         {
             while (clock.Elapsed < time && Interlocked.Increment(ref begun) is var call && call <= limit)
             {
-                string account = accountOf(call);
+                // The host and the caller each have a load.
+                string account = $"{Environment.ProcessId}-{accountOf(call)}";
                 long balance = await deposit(account);
                 _replies.AddOrUpdate(account, (1, balance), (_, old) => (old.Count + 1, old.Sum + balance));
             }

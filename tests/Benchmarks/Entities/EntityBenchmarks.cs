@@ -34,13 +34,20 @@ internal static class EntityBenchmarks
         }
 
         var deposits = new DepositRows();
-        string speed = $"{DepositLoad.Callers} callers in another process; peer: Orleans on PostgreSQL";
+        string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";
         Row[] rows =
         [
             new("speed-embedded", speed, _ => deposits.RunAsync(StoreKind.Embedded)),
             new("speed-etcd", speed, _ => deposits.RunAsync(StoreKind.Etcd)),
+            new("memory", $"{DepositLoad.CallsForMemory:N0} calls to a host with the embedded store",
+                _ => DepositRows.MemoryAsync()),
+            new("mix", "large, slow, failing, hung and flooded accounts in a heap of 256 MiB; peer: none of them",
+                _ => MixRow.RunAsync()),
             new("scale", $"{accounts:N0} passive entities; peer: {ScaleRows.FewAccounts:N0}",
                 _ => ScaleRows.PassiveAsync(accounts, rounds, idleWindow)),
+            new("projection", "into PostgreSQL; peer: while it is paused", _ => StateRows.ProjectionAsync()),
+            new("watcher", "in the caller's process; peer: a lone call", _ => StateRows.WatchAsync()),
+            new("read-all", $"{accounts:N0} states; peer: bare range reads", _ => StateRows.ReadAllAsync(accounts)),
             new("watches", "30 members; peer: 3", _ => ScaleRows.WatchesAsync()),
             new("faults", $"{Ledger.Accounts:N0} accounts, three hosts, three members of etcd, {faults} faults",
                 seed => FaultsRow.RunAsync(faults, seed)),

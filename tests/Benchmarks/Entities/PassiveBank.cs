@@ -30,7 +30,8 @@ internal sealed class PassiveBank(EtcdDeployment etcd, int accounts) : IAsyncDis
 
     public Task FillAsync()
     {
-        var keys = new EntityKeys(new JobKeys($"{BankHost.Root}{ReservedKeys.DefaultPath}/").Inbox, Account.Kind);
+        var jobs = new JobKeys($"{BankHost.Root}{ReservedKeys.DefaultPath}/");
+        var keys = new EntityKeys(new EntityInboxKeys(jobs.Inbox.Root), Account.Kind);
         ICodec<Balance> codec = new EntityOptions<Balance>().Codec;
         return Parallel.ForEachAsync(
             Enumerable.Range(0, accounts).Chunk(PutsPerTransaction),

@@ -41,7 +41,8 @@ internal static class ScaleRows
     {
         double few = await EventsPerCallAsync(members: 3);
         double many = await EventsPerCallAsync(members: 30);
-        yield return new Figure("watch events that etcd sends for a call", many, "events").AtMostTimes(1, few);
+        yield return new Figure("watch events that etcd sends for a stored call", many, "events") { Peer = few }
+            .AtMost(2);
     }
 
     private static async Task<double> EventsPerCallAsync(int members)
@@ -52,7 +53,8 @@ internal static class ScaleRows
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         string[] names = [.. Enumerable.Range(0, members).Select(number => $"host{number}")];
         BankHost[] hosts =
-            await Task.WhenAll(names.Select(name => BankHost.StartAsync(new(name, etcd.ConnectionString))));
+            await Task.WhenAll(
+                names.Select(name => BankHost.StartAsync(new(name, etcd.ConnectionString) { StoresCalls = true })));
         try
         {
             await BankHost.UntilBalancedAsync(client, names);

@@ -3,6 +3,7 @@ using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -26,7 +27,7 @@ internal static class DashboardRow
             await using WebApplication app = await ServeAsync(cluster.Etcd).ConfigureAwait(false);
             yield return await LookAsync(cluster, app, sources).ConfigureAwait(false);
 
-            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+            using HttpClient http = SecretFile.SignedInClient();
             foreach (string route in (string[])["cluster", "sources", "tasks", "locks"])
             {
                 var url = new Uri($"{app.Urls.Single()}/ao/api/v1/{route}");

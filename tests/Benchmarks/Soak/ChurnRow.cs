@@ -16,7 +16,15 @@ internal sealed class ChurnRow(string folder) : IAsyncDisposable
     private static readonly TimeSpan MaxStartup = TimeSpan.FromMinutes(2);
 
     private readonly List<SoakProcess> _members = [];
-    private readonly HttpClient _http = new();
+    private readonly HttpClient _http = new(new SocketsHttpHandler
+    {
+        SslOptions =
+        {
+            CertificateChainPolicy = ClusterSecret.Find().Read().Clients.CreatePolicy(),
+            ClientCertificates = [ClusterSecret.Find().Read().Clients.Client],
+        },
+    });
+
     private readonly int _nodePort = FreePorts(1)[0];
     private EtcdProcess? _realEtcd;
     private LocalServer? _database;
@@ -112,8 +120,8 @@ internal sealed class ChurnRow(string folder) : IAsyncDisposable
         else
         {
             int[] ports = FreePorts(3);
-            _endpoints = string.Join(',', ports.Select(port => $"http://127.0.0.1:{port - 1}"));
-            IEnumerable<string> members = ports.Select((port, i) => $"m{i}=http://127.0.0.1:{port}");
+            _endpoints = string.Join(',', ports.Select(port => $"https://127.0.0.1:{port - 1}"));
+            IEnumerable<string> members = ports.Select((port, i) => $"m{i}=https://127.0.0.1:{port}");
             settings = [$"EmbeddedEtcd:InitialCluster={string.Join(',', members)}"];
         }
 

@@ -5,19 +5,21 @@ namespace ActorOrchestrator.TestSupport;
 /// <summary>Runs the tools that prepare a program which is not part of the solution.</summary>
 public static class BuildTools
 {
+    private const string Framework = "net11.0";
+
     /// <summary>Builds the project that has the name of its folder, in the Release configuration.</summary>
     /// <returns>The assembly to start with <c>dotnet</c>.</returns>
-    public static async Task<string> BuildAsync(string folder)
+    public static async Task<string> BuildAsync(string folder, string framework = Framework)
     {
         // A build server would outlive the build, and keep its output open.
         await RunAsync(
             folder, "dotnet", "build", "-c", "Release", "-v", "q", "--disable-build-servers", "-p:RunAnalyzers=false");
-        return AssemblyOf(folder);
+        return AssemblyOf(folder, framework);
     }
 
     /// <summary>Where <see cref="BuildAsync"/> puts the assembly.</summary>
-    public static string AssemblyOf(string folder) =>
-        Path.Combine(folder, "bin", "Release", "net10.0", $"{Path.GetFileName(folder)}.dll");
+    public static string AssemblyOf(string folder, string framework = Framework) =>
+        Path.Combine(folder, "bin", "Release", framework, $"{Path.GetFileName(folder)}.dll");
 
     /// <summary>Runs a command in a folder to its end, without a time limit.</summary>
     /// <returns>Its standard output.</returns>

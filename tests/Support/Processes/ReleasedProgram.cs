@@ -3,6 +3,9 @@ namespace ActorOrchestrator.TestSupport;
 /// <summary>Builds programs against an earlier release, which it takes from the Git history.</summary>
 public sealed class ReleasedProgram
 {
+    // That of all releases so far.
+    private const string Framework = "net10.0";
+
     private static readonly TimeSpan LockRetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(10);
 
@@ -48,7 +51,7 @@ public sealed class ReleasedProgram
         string inputs = string.Concat(files.Values);
         if (File.Exists(stamp) && inputs.Equals(await File.ReadAllTextAsync(stamp), StringComparison.Ordinal))
         {
-            return BuildTools.AssemblyOf(folder);
+            return BuildTools.AssemblyOf(folder, Framework);
         }
 
         Directory.CreateDirectory(folder).Delete(recursive: true);
@@ -58,7 +61,7 @@ public sealed class ReleasedProgram
             await File.WriteAllTextAsync(Path.Combine(folder, name), text);
         }
 
-        string assembly = await BuildTools.BuildAsync(folder);
+        string assembly = await BuildTools.BuildAsync(folder, Framework);
         await File.WriteAllTextAsync(stamp, inputs);
         return assembly;
     }
@@ -71,10 +74,10 @@ public sealed class ReleasedProgram
         await using FileStream buildLock = await LockAsync();
         await UnpackAsync(inCheckout);
         string project = Path.Combine(_folder, "src", "ActorOrchestrator.Cli");
-        string tool = Path.Combine(project, "bin", "Release", "net10.0", "ao.dll");
+        string tool = Path.Combine(project, "bin", "Release", Framework, "ao.dll");
         if (!File.Exists(tool))
         {
-            await BuildTools.BuildAsync(project);
+            await BuildTools.BuildAsync(project, Framework);
         }
 
         return tool;
@@ -117,11 +120,19 @@ public sealed class ReleasedProgram
 
     private async Task UnpackAsync(string inCheckout)
     {
-        if (Directory.Exists(_folder))
+        if (!Directory.Exists(_folder))
         {
-            return;
+            await ExtractAsync(inCheckout);
         }
 
+        // The machine need not have the release's own SDK and runtime, and a newer SDK has new warnings.
+        File.Delete(Path.Combine(_folder, "global.json"));
+        await File.WriteAllTextAsync(
+            Path.Combine(_folder, "Directory.Build.rsp"), "-p:RollForward=Major -p:TreatWarningsAsErrors=false");
+    }
+
+    private async Task ExtractAsync(string inCheckout)
+    {
         // Under another name until it is complete, so that an interrupted run leaves no half of a release.
         string partial = Directory.CreateDirectory($"{_folder}.{Environment.ProcessId}").FullName;
         string archive = Path.Combine(partial, "sources.tar");

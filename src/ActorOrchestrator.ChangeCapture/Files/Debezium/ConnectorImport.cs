@@ -148,8 +148,8 @@ internal sealed partial class ConnectorImport
         if (tls is null)
         {
             _settings.Notes.Add(
-                "A feed has no equivalent of database.ssl.mode: preferred, Debezium's default. It requires TLS "
-                + "unless the host is local. For a remote server without TLS, set source.tls: off.");
+                "A feed has no equivalent of database.ssl.mode: preferred, Debezium's default. Beyond loopback, it "
+                + "verifies the server's certificate. If it cannot, `ao feed check` prints the source.tls to write.");
         }
 
         // The connector's id would cut the connector off, so the feed derives one.

@@ -85,7 +85,9 @@ internal sealed class MySqlSource : IChangeSource
             }
         }
 
-        return [.. found.Distinct(), .. silent.Select(one => one.Finding with { IsWarning = true })];
+        // A host that is down may be back for a failover, but one that is refused would be refused then too.
+        IEnumerable<Finding> unusable = silent.Select(one => one.Finding);
+        return [.. found.Distinct(), .. unusable.Select(one => one with { IsWarning = !one.IsTlsRefusal })];
     }
 
     /// <summary>From the first host that answers, even if it is not set up for a feed yet.</summary>
@@ -284,6 +286,7 @@ internal sealed class MySqlSource : IChangeSource
             User = spec.User,
             Password = spec.Password,
             Tls = spec.Tls,
+            TlsAdvice = spec.TlsAdvice,
             AllowPublicKeyRetrieval = spec.AllowsPublicKeyRetrieval,
             ServerPublicKeyPem = spec.ServerPublicKeyPem,
             ServerId = serverId,

@@ -23,10 +23,9 @@ internal static class SourceFailures
                 $"Another client reads the binlog of {at} with the server id {server.ServerId}. If this persists, "
                 + "set source.server-id.",
                 false),
-            BinlogErrorKind.TlsFailed => (
-                "AO-CAP-8104",
-                $"{at}: {failure.Detail} Set source.tls in the file to off, required, verify-ca or verify.",
-                false),
+
+            // It is not final, because a new CA file or connection string does not change the stored feed.
+            _ when failure.IsTlsRefusal => (Finding.TlsRefusedCode, $"{at}: {failure.Detail}", false),
             BinlogErrorKind.MissingPrivilege or BinlogErrorKind.BinlogOff or BinlogErrorKind.NotRowFormat
                 or BinlogErrorKind.InvalidOptions or BinlogErrorKind.LoginUnsupported =>
                 ("AO-CAP-8101", $"{at}: {failure.Detail}", true),
@@ -43,7 +42,7 @@ internal static class SourceFailures
     /// <summary>Of all hosts: final only if each is.</summary>
     public static FeedException OfAll(List<FeedException> failures) =>
         failures is [var only] ? only : new FeedException(
-        (failures.Find(one => !one.IsFinal) ?? failures[0]).Code,
+        (failures.Find(one => one.Finding.IsTlsRefusal) ?? failures.Find(one => !one.IsFinal) ?? failures[0]).Code,
         string.Join(' ', failures.Select(one => one.Reason)),
         failures.TrueForAll(one => one.IsFinal));
 }

@@ -68,7 +68,7 @@ internal static class SqlValues
             }
             else if (Rune.DecodeFromUtf8(bytes, out Rune rune, out length) is OperationStatus.Done)
             {
-                text.Append(rune.ToString());
+                text.Append(rune);
             }
             else
             {

@@ -13,7 +13,6 @@ internal sealed class DashboardVerb : Verb
 
     private readonly Option<bool> _commands = AllowCommands();
     private readonly WebOptions _web = new();
-    private readonly SecretKeyOption _secretKey = new();
     private readonly ReferenceOptions _references = new();
 
     private readonly Option<string[]> _keys = new("--keys")
@@ -29,7 +28,7 @@ internal sealed class DashboardVerb : Verb
         : base(
             "dashboard", "Serves the dashboard of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
         Array.ForEach<Option>(
-            [_listen, _commands, .. _web.All, _keys, _memberPath, _secretKey, .. _references.All], Add);
+            [_listen, _commands, .. _web.All, _keys, _memberPath, .. _references.All], Add);
 
     /// <summary>The flag of all verbs that serve the page.</summary>
     public static Option<bool> AllowCommands() =>
@@ -56,7 +55,7 @@ internal sealed class DashboardVerb : Verb
         await using IEtcdClient etcd = call.Connect();
         await using DashboardServer server = await DashboardServer.StartAsync(setting, etcd, call.Shell.Time, stop);
         call.Print(Report.One(
-            ("dashboard", server.Address), ("root", $"{setting.Root}"), ("etcd", $"{call.Settings.Endpoints}")));
+            ("dashboard", server.SignInLink), ("root", $"{setting.Root}"), ("etcd", $"{call.Settings.Endpoints}")));
         TellOfAbsence(call);
         await Task.Delay(Timeout.InfiniteTimeSpan, call.Shell.Time, stop)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -72,8 +71,7 @@ internal sealed class DashboardVerb : Verb
                 Listen = call.Arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : null,
                 AllowsCommands = call.Arguments.GetValue(_commands),
                 Security = _web.Read(call),
-                SecretKey = _secretKey.Read(call),
-                References = ReferenceOptions.ProtectOwn(_references.Read(call, _secretKey), call),
+                References = ReferenceOptions.ProtectOwn(_references.Read(call), call),
                 ShowsTasksAndFeeds = !call.Settings.IsRootGiven,
                 KeyPrefixes = [.. call.Arguments.GetValue(_keys) ?? []],
                 MemberPath = call.Arguments.GetValue(_memberPath) is { } path ? $"/{path.Trim('/')}" : null,

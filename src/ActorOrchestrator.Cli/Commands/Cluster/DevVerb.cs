@@ -68,6 +68,7 @@ internal sealed class DevVerb : Verb
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
         DevSetting setting = Read(call);
+        _ = call.ReadSecret(); // Its processes must share it, which a user without a home folder learns here.
         if (call.Settings.DryRun)
         {
             return call.Print(Report.One(
@@ -127,7 +128,7 @@ internal sealed class DevVerb : Verb
         call.Progress($"etcd is at {cluster.Address}.");
         await using IEtcdClient etcd = cluster.Connect(call);
         await using DashboardServer? page = await DevDashboard.StartAsync(call, setting, etcd, stop);
-        cluster.Dashboard = page?.Address;
+        cluster.Dashboard = page?.SignInLink;
         MergeWithJobs? jobs = setting.HasJobsBesideMerge ? new MergeWithJobs(call, setting, cluster, etcd) : null;
         Task secondHalf = jobs?.FailedOver ?? Task.CompletedTask;
         IDevJob job = databases is null
@@ -135,7 +136,7 @@ internal sealed class DevVerb : Verb
             : new DatabaseJob(databases, cluster.Data, setting, time) { SecondHalf = secondHalf };
         cluster.StartNodes(setting.Nodes, setting.CapacityFor(job.EventsBySource.Count), time);
         PrivateFiles.Begin();
-        await job.StartAsync(etcd, stop);
+        await cluster.WhileNodesRunAsync(cancel => job.StartAsync(etcd, cancel), stop);
         call.Progress($"{setting.Nodes} members merge the tables of {job.Subject}; all data is in {cluster.Data}.");
 
         long began = time.GetTimestamp();
@@ -214,7 +215,9 @@ internal sealed class DevVerb : Verb
                 Nodes = nodes is > 0 and <= Limits.DevMembers ? (int)nodes
                     : throw new FormatException($"--nodes is {nodes}. Allowed: 1 to {Limits.DevMembers}."),
                 Etcd = etcd is null or Embedded or Real ? null : EtcdAddress.Parse(etcd),
-                Login = etcd is null or Embedded or Real ? null : call.Settings.LoginVariables(),
+                Secret = call.Settings.Secret,
+                Insecure = call.Settings.Insecure,
+                Variables = call.Settings.Variables(withLogin: etcd is not (null or Embedded or Real)),
                 IsRealEtcd = etcd is Real,
                 EtcdMembers = arguments.GetResult(_etcdMembers) is null ? 1
                     : EtcdMembers(arguments.GetValue(_etcdMembers), isOwn: etcd is null or Embedded or Real),

@@ -46,7 +46,6 @@ internal sealed class NodeVerb : Verb
     private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
     private readonly WebOptions _web = new();
     private readonly Option<bool> _verbose = Flag("--verbose", "Also logs debug messages.");
-    private readonly SecretKeyOption _secretKey = new();
     private readonly ReferenceOptions _references = new();
 
     public NodeVerb()
@@ -54,7 +53,7 @@ internal sealed class NodeVerb : Verb
     {
         Array.ForEach<Option>(
             [
-                _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _dashboard, _commands,
+                _name, _listen, _advertise, _roles, _capacity, _data, _with, _dashboard, _commands,
                 .. _web.All, .. _references.All, _verbose, _logFormat,
             ],
             Add);
@@ -68,7 +67,7 @@ internal sealed class NodeVerb : Verb
     {
         foreach (string problem in NodeTelemetry.Problems(setting.Telemetry))
         {
-            await call.Shell.Error.WriteLineAsync(UserText.Escape(problem));
+            await call.Shell.Error.WriteLineAsync(UserText.Escape(problem), CancellationToken.None);
         }
 
         if (call.Settings.DryRun)
@@ -93,7 +92,9 @@ internal sealed class NodeVerb : Verb
             ("member", node.Name), ("address", node.Address), ("etcd", $"{call.Settings.Endpoints}")));
         if (setting.HasDashboard)
         {
+            // What a member prints ends in logs, so it has no token.
             call.Progress($"The dashboard is at {node.Address}/");
+            call.Progress($"To sign in, open the link from `ao member token --link {node.Address}`.");
             DashboardVerb.TellOfAbsence(call);
         }
 
@@ -155,11 +156,11 @@ internal sealed class NodeVerb : Verb
                 Listen = arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : setting.Listen,
                 Advertise = arguments.GetValue(_advertise) is { } url ? WebHosts.ParseAdvertise(url) : null,
                 Security = _web.Read(call),
-                References = _references.Read(call, _secretKey),
+                References = _references.Read(call),
                 Work = work,
                 HasCounters = arguments.GetValue(_with) is "dm,jobs" or "jobs,dm",
                 Migration = work is NodeWork.Migration
-                    ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
+                    ? MigrationRoot.Required(call.Settings.Root)
                     : setting.Migration, // The sample's keys have a place of their own.
                 Feeds = isBoth ? FeedsBeside(call.Settings.Root)
                     : work is NodeWork.Capture ? CaptureRoot.Required(call.Settings)

@@ -25,11 +25,11 @@ internal sealed class ReferenceOptions
     /// </summary>
     public static ReferencePolicy ProtectOwn(ReferencePolicy policy, Call call) => policy.Protect(
         GlobalOptions.ProfilePath(call.Shell), call.Settings.KeyFile,
-        InFolder(call, call.Shell.Variable(SecretKeyOption.Variable)),
+        call.Settings.Secret.Path, InFolder(call, call.Shell.Variable(ClusterSecret.Setting)),
         InFolder(call, Path.Combine(DevFolder.Name, "etcd")));
 
     /// <exception cref="FormatException">One is empty.</exception>
-    public ReferencePolicy Read(Call call, SecretKeyOption secretKey)
+    public ReferencePolicy Read(Call call)
     {
         string? folder = call.Arguments.GetValue(_folder);
         string? prefix = call.Arguments.GetValue(_prefix);
@@ -38,8 +38,7 @@ internal sealed class ReferenceOptions
             throw new FormatException($"{(folder is "" ? _folder : _prefix).Name} must not be empty.");
         }
 
-        return ReferencePolicy.Unconfined.Confine(InFolder(call, folder), prefix)
-            .Protect(InFolder(call, call.Arguments.GetValue(secretKey)));
+        return ReferencePolicy.Unconfined.Confine(InFolder(call, folder), prefix);
     }
 
     private static string? InFolder(Call call, string? path) =>

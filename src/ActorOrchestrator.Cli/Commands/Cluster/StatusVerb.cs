@@ -114,7 +114,7 @@ internal sealed class StatusVerb : Verb
             StatusOverview.Tasks(look.Migration.Value?.Tasks ?? []),
             StatusOverview.Feeds(look.Feeds.Value),
         ];
-        foreach (Report table in tables.Where(table => !table.Rows.IsEmpty))
+        foreach (Report table in tables.Where(table => table.Rows.Count > 0))
         {
             call.Print(table with { Lines = table.Lines.Add("") });
         }

@@ -7,11 +7,6 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 /// <summary>The options by which <c>ao node</c> and <c>ao dashboard</c> secure their web servers.</summary>
 internal sealed class WebOptions
 {
-    private readonly Option<bool> _token = new("--require-token")
-    {
-        Description = "Requires the cluster's token from local callers too, such as a reverse proxy.",
-    };
-
     private readonly Option<string?> _certificate = new("--cert-file")
     {
         Description = "Serves HTTPS with the certificate in this PEM file; a renewed file needs no restart.",
@@ -24,13 +19,11 @@ internal sealed class WebOptions
         HelpName = "FILE",
     };
 
-    public Option[] All => [_token, _certificate, _key];
+    public Option[] All => [_certificate, _key];
 
     /// <exception cref="FormatException">Only one of the two files is named.</exception>
-    public WebSecurity Read(Call call) => new()
+    public WebSecurity Read(Call call) => WebSecurity.Of(call.Settings) with
     {
-        RequiresToken = call.Arguments.GetValue(_token),
-        CaFile = call.Settings.CaFile,
         Tls = (call.Arguments.GetValue(_certificate), call.Arguments.GetValue(_key)) switch
         {
             (null, null) => null,

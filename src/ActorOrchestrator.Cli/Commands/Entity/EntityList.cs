@@ -46,12 +46,12 @@ internal sealed class EntityList : JobVerb
         }
 
         EntityStoreClient entities = await FindEntitiesAsync(call, etcd, jobs, kind, stop);
-        (ImmutableArray<string> ids, long remaining) =
-            await entities.ListPageAsync((int)(size ?? DefaultPageSize), after, stop);
-        return call.Print(new Report(["id"], [.. ids.Select(id => new Row(id))])
+        int limit = (int)(size ?? DefaultPageSize);
+        ImmutableArray<string> ids = await entities.ListPageAsync(limit + 1, after, stop);
+        return call.Print(new Report(["id"], [.. ids.Take(limit).Select(id => new Row(id))])
         {
-            Note = remaining > ids.Length
-                ? $"For the next page, use --after {UserText.Escape(ids[^1])}"
+            Note = ids.Length > limit
+                ? $"For the next page, use --after {UserText.Escape(ids[limit - 1])}"
                 : "This is the last page.",
         });
     }
@@ -62,7 +62,7 @@ internal sealed class EntityList : JobVerb
         List<Row> rows = [];
         foreach (EntityKindInfo kind in kinds)
         {
-            (_, long count) = await new EntityStoreClient(jobs.Inboxes, kind.Kind).ListPageAsync(1, after: null, stop);
+            long count = await new EntityStoreClient(jobs.Inboxes, kind.Kind).CountAsync(after: null, stop);
             rows.Add(new Row(kind.Kind, count, kind.Partitions, kind.Commands, kind.DeadLetters));
         }
 

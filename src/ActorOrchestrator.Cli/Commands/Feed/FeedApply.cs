@@ -101,23 +101,27 @@ internal sealed class FeedApply : FeedVerb
         call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
     }
 
-    /// <summary>The source and its secrets need only be within reach of the captures, so this refuses nothing.
-    /// </summary>
+    /// <summary>The source and its secrets need only be within reach of the captures, so this refuses nothing but an
+    /// end that is known to break the TLS policy.</summary>
     private static async Task ShowRoutesAsync(Call call, FeedKeys keys, FeedDefinition feed, CancellationToken stop)
     {
         using var timeout = new CancellationTokenSource(RoutesTimeout, call.Shell.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        Finding? sinkRefusal = feed.Unresolved().Sink.TlsRefusal;
+        ImmutableArray<Finding> found = [];
         try
         {
-            await ProbeAsync(call, keys, feed, async probe =>
+            found = await ProbeAsync(call, keys, feed, async probe =>
             {
+                sinkRefusal = probe.Spec.Sink.TlsRefusal;
                 TableRoutes routes = await probe.RoutesAsync(either.Token);
                 Tell(routes.Lines.Concat(routes.Warnings.Select(warning => $"Warning: {warning}")));
-                Tell((await probe.CheckSourceAsync(either.Token))
-                    .Where(one => one.IsUnmatchedRule || one.Code is StartPosition.Code)
-                    .Select(warning => $"Warning: {warning}"));
-                return routes;
+                return await probe.CheckSourceAsync(either.Token);
             });
+        }
+        catch (FeedException failure) when (failure.Finding.IsTlsRefusal)
+        {
+            found = [failure.Finding];
         }
         catch (Exception failure) when (failure is FeedException or OperationCanceledException
             && !stop.IsCancellationRequested)
@@ -125,6 +129,10 @@ internal sealed class FeedApply : FeedVerb
             string why = (failure as FeedException)?.Finding.Reason ?? "The source has not answered in time.";
             Tell([$"The rules of {feed.Name} were not compared with its source. {why}"]);
         }
+
+        IEnumerable<Finding> shown = found.Append(sinkRefusal).OfType<Finding>()
+            .Where(one => one.IsTlsRefusal || one.IsUnmatchedRule || one.Code is StartPosition.Code);
+        Require(call, feed, shown.ToLookup(one => !one.IsTlsRefusal));
 
         void Tell(IEnumerable<string> lines)
         {
@@ -137,7 +145,8 @@ internal sealed class FeedApply : FeedVerb
 
     private static IEnumerable<Row> Difference(string feed, JsonElement? old, JsonElement wanted)
     {
-        Dictionary<string, string> before = old is { } stored ? new(Flat("", stored), StringComparer.Ordinal) : [];
+        Dictionary<string, string> before =
+            old is { } stored ? new(Flat("", stored), StringComparer.Ordinal) : [with(StringComparer.Ordinal)];
         Dictionary<string, string> after = new(Flat("", wanted), StringComparer.Ordinal);
         return from field in after.Keys.Union(before.Keys, StringComparer.Ordinal)
                where !string.Equals(

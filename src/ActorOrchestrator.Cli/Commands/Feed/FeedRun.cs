@@ -44,6 +44,7 @@ internal sealed class FeedRun : FeedVerb
         var options = new EtcdServerOptions
         {
             DataDir = Path.Combine(call.Shell.Folder, DevFolder.Name, "etcd"),
+            Secret = call.Settings.Secret,
             AutoCompactionMode = AutoCompactionMode.Revision,
             AutoCompactionRetention = Limits.FeedRevisions,
         };
@@ -86,6 +87,7 @@ internal sealed class FeedRun : FeedVerb
             Name = call.Arguments.GetValue(_name) ?? "",
             Work = NodeWork.Capture,
             Feeds = keys,
+            Security = WebSecurity.Of(call.Settings),
             IsMissed = call.Arguments.GetValue(_name) is not null,
             Telemetry = call.Shell.VariablesOf("OTEL_").ToImmutableDictionary(StringComparer.Ordinal),
         };

@@ -52,7 +52,7 @@ internal sealed class KvDel : Verb, IOperation
         Report report = deleted.PrevKvs.Count == 0
             ? Report.One(("deleted", deleted.Deleted)) with { Sentence = sentence }
             : KeyArguments.Pairs(deleted.PrevKvs) with { Note = sentence };
-        return call.Print(report with { Document = EtcdJson.Of(deleted) });
+        return call.Print(report with { Message = deleted });
     }
 
     private static Report Preview(RangeResponse found) =>

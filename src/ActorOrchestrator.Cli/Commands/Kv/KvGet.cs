@@ -51,12 +51,10 @@ internal sealed class KvGet : Verb, IOperation
             await AddLeasesAsync(etcd.Kv, request, found, stop);
         }
 
-        return call.Print(request.CountOnly
-            ? Report.One(("count", found.Count), ("revision", found.Header.Revision)) with
-            {
-                Document = EtcdJson.Of(found),
-            }
-            : Pairs(found, request.KeysOnly) with { Note = Note(found, _keys.Read(call.Arguments)) });
+        Report report = request.CountOnly
+            ? Report.One(("count", found.Count), ("revision", found.Header.Revision))
+            : Pairs(found, request.KeysOnly) with { Note = Note(found, _keys.Read(call.Arguments)) };
+        return call.Print(report with { Message = found });
     }
 
     // etcd 3.7 omits the leases of keys without values, unless it sorts them by value. So they are read again like
@@ -92,12 +90,12 @@ internal sealed class KvGet : Verb, IOperation
     /// <summary>Found pairs.</summary>
     private static Report Pairs(RangeResponse found, bool keysOnly)
     {
-        Report report = KeyArguments.Pairs(found.Kvs) with { Document = EtcdJson.Of(found) };
+        Report report = KeyArguments.Pairs(found.Kvs);
         return keysOnly
             ? report with
             {
                 Columns = report.Columns.RemoveAt(1),
-                Rows = [.. report.Rows.Select(row => new Row(row.Values.RemoveAt(1)))],
+                Rows = new LazyRows<Row>(report.Rows, row => new Row(row.Values.RemoveAt(1))),
             }
             : report;
     }

@@ -1,34 +1,35 @@
 using System.CommandLine;
-using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Member;
 
-/// <summary><c>ao member token</c>: for programs that call members without <c>ao</c>.</summary>
+/// <summary><c>ao member token</c>: for browsers, and for programs that call members without <c>ao</c>.</summary>
 internal sealed class MemberToken : Verb
 {
-    private readonly Option<bool> _renew = Flag("--renew",
-        "Creates a new token; the old token stops working within seconds.");
+    private readonly Option<string?> _link =
+        Value<string?>("--link", "Prints a link that signs in to the dashboard at this URL instead.", "URL");
 
     public MemberToken()
-        : base("token",
-            "Shows the bearer token for remote calls to the members' HTTP API.", "ao member token -o plain") =>
-        Add(_renew);
+        : base("token", "Shows the bearer token of the HTTP API and the dashboard.", "ao member token -o plain") =>
+        Add(_link);
 
     /// <inheritdoc/>
-    public override async Task<int> RunAsync(Call call, CancellationToken stop)
+    public override Task<int> RunAsync(Call call, CancellationToken stop)
     {
-        await using IEtcdClient etcd = call.Connect();
-        var token = new ApiToken(etcd, call.Settings.Root);
-        if (!call.Arguments.GetValue(_renew))
+        SecretRing secret = call.ReadSecret();
+        if (call.Arguments.GetValue(_link) is not { } url)
         {
-            return call.Print(Report.One(
-                ("token", call.Settings.DryRun ? await token.FindAsync(stop) : await token.ReadAsync(stop))));
+            return Task.FromResult(call.Print(Report.One(("token", secret.Token))));
         }
 
-        var preview = Report.One(("key", token.Key), ("change", "Programs that use the old token will be refused."));
-        return await call.ConfirmAsync(preview, stop)
-            ? call.Print(Report.One(("token", await token.RenewAsync(stop))))
-            : ExitCodes.Done;
+        if (!Uri.TryCreate(url, UriKind.Absolute, out Uri? page) || page.Scheme is not ("http" or "https"))
+        {
+            throw CliException.Usage(
+                "AO-CLI-9003", "--link needs the URL of a dashboard.", "For example `--link https://shop.example/ao`.");
+        }
+
+        string link = WebHosts.SignInLink(page.GetLeftPart(UriPartial.Path), secret);
+        return Task.FromResult(call.Print(Report.One(("link", link))));
     }
 }

@@ -49,11 +49,11 @@ internal abstract class ChangeVerb : MigrationVerb
     /// <exception cref="CliException">An argument or a file is not usable.</exception>
     protected abstract ImmutableArray<Change> Plan(MigrationPicture picture, Call call);
 
-    /// <summary>Looks outside the cluster whether the first change can work.</summary>
+    /// <summary>Looks outside the cluster whether the changes can work.</summary>
     /// <returns>Warnings.</returns>
     /// <exception cref="CliException">It cannot.</exception>
     protected virtual Task<ImmutableArray<string>> CheckAsync(
-        MigrationPicture picture, Call call, Change change, CancellationToken stop) =>
+        MigrationPicture picture, Call call, ImmutableArray<Change> changes, CancellationToken stop) =>
         Task.FromResult(ImmutableArray<string>.Empty);
 
     /// <summary>What is shown before it is done.</summary>
@@ -75,7 +75,7 @@ internal abstract class ChangeVerb : MigrationVerb
             return call.Print(new Report([], []) { Note = "There is nothing to do." });
         }
 
-        ImmutableArray<string> warnings = await CheckAsync(picture, call, changes[0], stop);
+        ImmutableArray<string> warnings = await CheckAsync(picture, call, changes, stop);
         if (call.Settings.DryRun)
         {
             warnings.ToList().ForEach(call.Progress);

@@ -22,7 +22,6 @@ internal sealed class CompareOptions
     {
         verb.Add(_load);
         verb.Add(_rowsOnly);
-        verb.Add(new SecretKeyOption());
     }
 
     public bool RowsOnly(Call call) => call.Arguments.GetValue(_rowsOnly);

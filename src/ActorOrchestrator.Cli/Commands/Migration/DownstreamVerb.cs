@@ -18,7 +18,6 @@ internal abstract class DownstreamVerb : MigrationVerb
         : base(name, what, example)
     {
         Add(_task);
-        Add(new SecretKeyOption());
     }
 
     /// <summary>Prints the result.</summary>

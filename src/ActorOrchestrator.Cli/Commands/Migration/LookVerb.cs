@@ -52,7 +52,7 @@ internal abstract class LookVerb : MigrationVerb
                 lines.Write(changed);
             }
 
-            shown = [.. rows.Keys];
+            shown = [with(StringComparer.Ordinal), .. rows.Keys];
             await Task.Delay(Limits.MigrationPause, call.Shell.Time, CancellationToken.None).WaitAsync(stop);
             report = Look(await store.LookAsync(stop), call.Arguments);
         }

@@ -27,7 +27,6 @@ internal abstract partial class MigrationVerb : Verb
                     "Omit it, or use the cluster name that the members use.");
         }
 
-        options = options with { SecretKey = Options.OfType<SecretKeyOption>().FirstOrDefault()?.Read(call) };
         await using var store = new MigrationStore(call, options);
         return await RunAsync(call, store, stop);
     }

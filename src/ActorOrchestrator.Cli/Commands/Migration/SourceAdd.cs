@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -24,7 +25,6 @@ internal sealed class SourceAdd : ChangeVerb
     {
         _isNew = isNew;
         Add(_files);
-        Add(new SecretKeyOption());
         if (isNew)
         {
             Aliases.Add("create");
@@ -59,6 +59,33 @@ internal sealed class SourceAdd : ChangeVerb
                        new MigrationCommand.UpdateSource(config), $"source {config.SourceId}", "is updated"),
         ];
     }
+
+    /// <summary>A source need only be within reach of the workers, so only a server that answers is refused.</summary>
+    protected override async Task<ImmutableArray<string>> CheckAsync(
+        MigrationPicture picture, Call call, ImmutableArray<Change> changes, CancellationToken stop)
+    {
+        CheckVerdict[] verdicts =
+            await Task.WhenAll(changes.Select(change => CommandCheck.TlsAsync(ConfigOf(change), stop)));
+        ImmutableArray<string> lines = [.. verdicts.SelectMany(verdict => verdict.Lines)];
+        if (!Array.TrueForAll(verdicts, verdict => verdict.HasPassed))
+        {
+            throw new CliException(CheckVerdict.FailedCode, "A source has not passed the TLS check.", details: lines);
+        }
+
+        foreach (string warning in lines)
+        {
+            call.Progress(warning);
+        }
+
+        return [];
+    }
+
+    private static SourceConfig ConfigOf(Change change) => change.Command switch
+    {
+        MigrationCommand.AddSource add => add.Config,
+        MigrationCommand.UpdateSource update => update.Config,
+        var other => throw new InvalidOperationException($"Unexpected command {other.GetType().Name}."),
+    };
 
     private static string? MissingOf(SourceStatus status) => status.State is SourceState.Served or SourceState.Disabled
         ? null

@@ -18,7 +18,6 @@ internal sealed class TaskCheckVerb : MigrationVerb
         : base("check", "Checks a task and its servers, without starting it.", "ao dm task check task.yaml")
     {
         Add(_file);
-        Add(new SecretKeyOption());
     }
 
     /// <summary>Reads a task, and looks whether the cluster can do it.</summary>
@@ -49,14 +48,14 @@ internal sealed class TaskCheckVerb : MigrationVerb
         string[] warnings =
         [
             .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
-            .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
+            .. StoredSecrets.Warnings(start),
             .. Passed(task, await CommandCheck.RunAsync(picture, start, stop)),
         ];
 
         // Notes are printed only under tables, and a script's log needs these too.
         foreach (string warning in call.Settings.Output is OutputFormat.Table ? [] : warnings)
         {
-            await call.Shell.Error.WriteLineAsync(UserText.EscapeLines(warning));
+            await call.Shell.Error.WriteLineAsync(UserText.EscapeLines(warning), CancellationToken.None);
         }
 
         return call.Print(new Report(

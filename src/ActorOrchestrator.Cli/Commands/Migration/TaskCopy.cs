@@ -27,7 +27,6 @@ internal sealed class TaskCopy : ChangeVerb
     {
         Add(_task);
         Add(_tables);
-        Add(new SecretKeyOption());
     }
 
     /// <inheritdoc/>

@@ -96,7 +96,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         }
         catch when (cutover.HasClosedSources)
         {
-            await call.Shell.Error.WriteLineAsync(cutover.ClosedSourcesAdvice);
+            await call.Shell.Error.WriteLineAsync(cutover.ClosedSourcesAdvice, CancellationToken.None);
             throw;
         }
     }

@@ -18,7 +18,6 @@ internal sealed class TaskObjects : MigrationVerb
     {
         Add(_task);
         Add(_ownDefiner);
-        Add(new SecretKeyOption());
     }
 
     public static Option<bool> OwnDefinerOption() =>
@@ -50,7 +49,7 @@ internal sealed class TaskObjects : MigrationVerb
 
         foreach (string blind in objects.Blind)
         {
-            await call.Shell.Error.WriteLineAsync(UserText.Escape(blind));
+            await call.Shell.Error.WriteLineAsync(UserText.Escape(blind), CancellationToken.None);
         }
 
         return objects.Blind.IsEmpty ? ExitCodes.Done : ExitCodes.Incomplete;

@@ -23,7 +23,6 @@ internal sealed class TaskShow : MigrationVerb
         Add(_task);
         Add(_file);
         Add(_tables);
-        Add(new SecretKeyOption());
     }
 
     /// <inheritdoc/>

@@ -23,7 +23,6 @@ internal sealed class TaskStart : ChangeVerb
         Add(_file);
         Add(_sources);
         Add(_unchecked);
-        Add(new SecretKeyOption());
         if (isNew)
         {
             Aliases.Add("create");
@@ -62,7 +61,8 @@ internal sealed class TaskStart : ChangeVerb
 
     /// <inheritdoc/>
     protected override async Task<ImmutableArray<string>> CheckAsync(
-        MigrationPicture picture, Call call, Change change, CancellationToken stop) => change.Command switch
+        MigrationPicture picture, Call call, ImmutableArray<Change> changes, CancellationToken stop) =>
+        changes[0].Command switch
         {
             MigrationCommand.StartTask when call.Arguments.GetValue(_unchecked) => [],
             MigrationCommand.StartTask start => TaskCheckVerb.Passed(

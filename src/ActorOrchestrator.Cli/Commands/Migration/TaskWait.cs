@@ -17,7 +17,6 @@ internal sealed class TaskWait : MigrationVerb
     {
         Add(_task);
         Add(_caughtUp);
-        Add(new SecretKeyOption());
     }
 
     /// <inheritdoc/>

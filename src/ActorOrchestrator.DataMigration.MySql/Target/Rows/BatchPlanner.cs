@@ -89,7 +89,7 @@ internal sealed class BatchPlanner
     }
 
     /// <summary>Fills one lane after the other.</summary>
-    private BatchPlan Group(Span<ShapedRow> rows, int maxLanes)
+    private BatchPlan Group(ReadOnlySpan<ShapedRow> rows, int maxLanes)
     {
         int share = (_ranks.Count + maxLanes - 1) / maxLanes;
         CollectionsMarshal.SetCount(_groups, _ranks.Count);

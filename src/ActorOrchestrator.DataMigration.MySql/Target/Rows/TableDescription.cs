@@ -61,7 +61,7 @@ internal static partial class TableDescription
             switch (word, next)
             {
                 case ("CHECK" or "AS" or "(" or ",", "("):
-                    return [];
+                    return [with(StringComparer.Ordinal)];
                 case ("\n", _):
                     column = next;
                     break;

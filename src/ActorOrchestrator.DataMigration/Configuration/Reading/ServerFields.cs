@@ -11,11 +11,19 @@ internal static class ServerFields
     public static DatabaseServer Read(Fields fields, FileContext context)
     {
         Fields? security = fields.Object("security");
-        TlsSettings? tls = security is null ? null : Tls(security, context);
+        string mode = fields.Text("tls").Trim().ToLowerInvariant();
+        TlsSettings? tls = security is null ? null : Certificates(security, mode, context);
+        if (mode is not ("" or TlsPolicy.Off))
+        {
+            // A worker of 0.5.0 ignores tls, and would connect in plaintext if the server had no security.
+            tls ??= new TlsSettings();
+        }
+
         return new DatabaseServer(
             Resolved(fields, "host", context), fields.Number("port", 3306), Resolved(fields, "user", context))
         {
             Password = Password(fields, context) is { Length: > 0 } password ? new Secret(password) : null,
+            Tls = mode is "" ? null : mode,
             Security = tls,
             Session = fields.Named("session", (all, name) => all.Text(name)),
             MaxAllowedPacket = fields.Number("max-allowed-packet", 0L),
@@ -83,16 +91,21 @@ internal static class ServerFields
         return value;
     }
 
-    private static TlsSettings? Tls(Fields fields, FileContext context)
+    private static TlsSettings? Certificates(Fields fields, string mode, FileContext context)
     {
         (string ca, string certificate, string key) =
             (Pem(fields, "ssl-ca", context), Pem(fields, "ssl-cert", context), Pem(fields, "ssl-key", context));
         Dictionary<string, JsonElement>? names = fields.Keep("cert-allowed-cn");
         bool hasNames = new KeptFields(names).Texts("cert-allowed-cn") is not [];
         bool isEmpty = (ca, certificate, key) is ("", "", "");
+        if (mode is not "" && fields.Has("verify-host"))
+        {
+            fields.Refuse("verify-host", "AO-CFG-4130", "is given together with tls.", "Keep one of the two.");
+        }
 
         // As in DM, an authority of one's own suffices: the certificates that MySQL generates name no host.
-        bool verifiesHost = fields.Flag("verify-host", hasNames || (ca is "" && !isEmpty));
+        bool verifiesHost =
+            fields.Flag("verify-host", mode is TlsPolicy.Verify || hasNames || (ca is "" && !isEmpty));
         fields.End();
         if (ca is not "" && !TlsCertificates.IsValid(ca))
         {

@@ -1,4 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 
@@ -30,11 +32,14 @@ internal static class ServerRules
                 $"Write {PacketBytesMin} to {PacketBytesMax} bytes, or 0 for the server's limit.");
         }
 
-        if (server.Security is { Ca: "", VerifyHost: false })
+        try
         {
-            findings.Add(
-                $"{path}.security.verify-host", "AO-CFG-4130", "is false, which would accept any public certificate.",
-                "Write ssl-ca: FILE beside it.");
+            _ = server.ReadTls();
+        }
+        catch (BinlogException invalid)
+        {
+            string field = server.Tls is null ? "security.verify-host" : "tls";
+            findings.Add($"{path}.{field}", "AO-CFG-4130", "cannot be used.", invalid.Detail);
         }
 
         foreach (string name in server.Session.Keys.Where(name => !IsVariable(name)))
@@ -47,9 +52,10 @@ internal static class ServerRules
 
     public static IEnumerable<IdleField> Idle(string path, DatabaseServer? server)
     {
-        if (new KeptFields(server?.Unknown).IsSet("security"))
+        if (server is { Tls: null } && TlsPolicy.IsLoopback(server.Host)
+            && new KeptFields(server.Unknown).IsSet("security"))
         {
-            yield return new($"{path}.security", "without ssl-ca or verify-host: true, TLS is not used");
+            yield return new($"{path}.security", "without ssl-ca or tls, TLS is not used on loopback");
         }
 
         if (new KeptFields(server?.Security?.Unknown).IsSet("cert-allowed-cn"))

@@ -3,27 +3,30 @@ namespace ActorOrchestrator.DataMigration.Configuration.Secrets;
 /// <summary>The way of secrets through the store: who asks encrypts them, and who connects decrypts them.</summary>
 internal static class StoredSecrets
 {
-    private const string Option = "--secret-key-file (MigrationOptions.SecretKey)";
+    private const string Option = "AO_SECRET_KEY_FILE (or MigrationOptions.SecretKey)";
 
-    public static MigrationCommand Encrypted(MigrationCommand command, SecretKey key)
+    public static MigrationCommand Encrypted(MigrationCommand command, SecretKey key) => command switch
     {
-        return command switch
-        {
-            MigrationCommand.AddSource add => add with { Config = OfSource(add.Config) },
-            MigrationCommand.UpdateSource update => update with { Config = OfSource(update.Config) },
-            MigrationCommand.StartTask start => start with { Config = OfTask(start.Config) },
-            MigrationCommand.UpdateTask update => update with { Config = OfTask(update.Config) },
-            _ => command,
-        };
+        MigrationCommand.AddSource add => add with { Config = Encrypted(add.Config, key) },
+        MigrationCommand.UpdateSource update => update with { Config = Encrypted(update.Config, key) },
+        MigrationCommand.StartTask start => start with { Config = Encrypted(start.Config, key) },
+        MigrationCommand.UpdateTask update => update with { Config = Encrypted(update.Config, key) },
+        _ => command,
+    };
 
-        SourceConfig OfSource(SourceConfig source) =>
-            source with { From = source.From with { Server = Map(source.From.Server, key.Encrypt) } };
+    public static SourceConfig Encrypted(SourceConfig source, SecretKey key) =>
+        source with { From = source.From with { Server = Map(source.From.Server, key.Encrypt) } };
 
-        TaskConfig OfTask(TaskConfig task) => task with
-        {
-            TargetDatabase = task.TargetDatabase with { Server = Map(task.TargetDatabase.Server, key.Encrypt) },
-        };
-    }
+    public static TaskConfig Encrypted(TaskConfig task, SecretKey key) => task with
+    {
+        TargetDatabase = task.TargetDatabase with { Server = Map(task.TargetDatabase.Server, key.Encrypt) },
+    };
+
+    public static SubtaskConfig Encrypted(SubtaskConfig config, SecretKey key) => config with
+    {
+        From = config.From with { Server = Map(config.From.Server, key.Encrypt) },
+        To = config.To with { Server = Map(config.To.Server, key.Encrypt) },
+    };
 
     /// <exception cref="RunnerException">AO-CFG-4133: the key is missing or wrong.</exception>
     public static SubtaskConfig Decrypted(SubtaskConfig config, SecretKey? key) => config with
@@ -34,12 +37,20 @@ internal static class StoredSecrets
 
     /// <exception cref="RunnerException">AO-CFG-4133: the key is missing or wrong.</exception>
     public static DatabaseServer? Decrypted(DatabaseServer? server, SecretKey? key) => Map(server, secret =>
-        secret.KeyId is null ? secret : key?.Decrypt(secret) ?? throw new RunnerException(
+    {
+        // Without a key, the leader cannot encrypt a password that is stored in plaintext. That must not go unnoticed.
+        if (key?.Obstacle is { } obstacle)
+        {
+            throw new RunnerException("AO-CFG-4133", obstacle);
+        }
+
+        return secret.KeyId is null ? secret : key?.Decrypt(secret) ?? throw new RunnerException(
             "AO-CFG-4133",
             $"The credentials for {server?.Address} are encrypted with key {secret.KeyId}, but "
-            + (key is null ? "this process has no key" : IsOf(secret, key) ? "damaged" : $"this process has {key}")
+            + (key?.Knows(secret) is true ? "damaged" : $"this process has {key?.ToString() ?? "no key"}")
             + $". Give it the right key with {Option}, or store the file again with `ao source update` or "
-            + "`ao task update`."));
+            + "`ao task update`.");
+    });
 
     /// <summary>The same connectors, which are given decrypted secrets.</summary>
     public static ConnectorSet Decrypting(ConnectorSet connectors, SecretKey? key)
@@ -56,25 +67,32 @@ internal static class StoredSecrets
             };
     }
 
-    /// <summary>Why workers with the leader's key could not use what a command brings; null if they could.</summary>
-    public static string? WhyUnreadable(MigrationCommand command, SecretKey? key) => key is not null
-        && SecretsOf(ServerOf(command)).FirstOrDefault(one => one.KeyId is not null && !IsOf(one, key)) is { } other
-        ? $"The credentials are encrypted with key {other.KeyId}, but the leader has {key}. Give the members' key "
-            + $"with {Option}."
-        : null;
+    /// <summary>Why a process with this key could not use what a command brings; null if it could.</summary>
+    public static string? WhyUnreadable(MigrationCommand command, SecretKey? key)
+    {
+        Secret[] secrets = [.. SecretsOf(ServerOf(command))];
+        if (key is null || secrets is [])
+        {
+            return null;
+        }
+
+        if (key.Obstacle is { } obstacle)
+        {
+            return obstacle;
+        }
+
+        return secrets.FirstOrDefault(one => one.KeyId is not null && !key.Knows(one)) is { } other
+            ? $"The credentials are encrypted with key {other.KeyId}, but the leader has {key}. Give the members' key "
+                + $"with {Option}."
+            : null;
+    }
 
     /// <summary>What the user should know about the secrets of a command, before they are encrypted.</summary>
-    public static IEnumerable<string> Warnings(MigrationCommand command, SecretKey? key)
+    public static IEnumerable<string> Warnings(MigrationCommand command)
     {
         if (ServerOf(command) is not { } server)
         {
             yield break;
-        }
-
-        if (key is null && SecretsOf(server).Any(secret => secret.KeyId is null))
-        {
-            yield return $"AO-CFG-4134  The credentials for {server.Address} are stored in etcd unencrypted. Make a "
-                + "key with `openssl rand -hex 32`, and give it to members and commands with --secret-key-file.";
         }
 
         if (DmctlPassword.Resembles(server.Password))
@@ -88,9 +106,7 @@ internal static class StoredSecrets
         }
     }
 
-    private static bool IsOf(Secret secret, SecretKey key) => key.Id.Equals(secret.KeyId, StringComparison.Ordinal);
-
-    private static DatabaseServer? ServerOf(MigrationCommand command) => command switch
+    public static DatabaseServer? ServerOf(MigrationCommand command) => command switch
     {
         MigrationCommand.AddSource add => add.Config.From.Server,
         MigrationCommand.UpdateSource update => update.Config.From.Server,
@@ -99,7 +115,7 @@ internal static class StoredSecrets
         _ => null,
     };
 
-    private static IEnumerable<Secret> SecretsOf(DatabaseServer? server) =>
+    public static IEnumerable<Secret> SecretsOf(DatabaseServer? server) =>
         new[] { server?.Password, server?.Security?.Key }.OfType<Secret>();
 
     private static DatabaseServer? Map(DatabaseServer? server, Func<Secret, Secret> change) => server is null

@@ -89,7 +89,11 @@ internal sealed class MembershipPlan(MasterTick tick, string task, TaskRecord re
     /// <summary>A source publishes its tables before its remains.</summary>
     private bool IsBeingPublished(TableName target, IEnumerable<Shard> shards)
     {
-        HashSet<string> writers = [.. shards.Where(shard => !shard.Record.IsOutside).Select(shard => shard.Id.Source)];
+        HashSet<string> writers =
+        [
+            with(StringComparer.Ordinal),
+            .. shards.Where(shard => !shard.Record.IsOutside).Select(shard => shard.Id.Source),
+        ];
         return _sources.Any(source => source.Value.Targets.Contains(target) != writers.Contains(source.Key));
     }
 

@@ -73,7 +73,7 @@ internal sealed partial record OptimistLock
 
             if (step.IsDoneElsewhere)
             {
-                HashSet<string> outdated = [.. change.PassedBy(after)];
+                HashSet<string> outdated = [with(StringComparer.Ordinal), .. change.PassedBy(after)];
                 statements.RemoveAll(statement => outdated.Contains(statement.Own));
             }
 

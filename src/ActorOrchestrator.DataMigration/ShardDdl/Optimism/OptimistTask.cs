@@ -16,7 +16,7 @@ internal sealed class OptimistTask
             || snapshot.HasUnreadable(keys.OptimistInfos, name) || snapshot.HasUnreadable(keys.OptimistOperations, name)
             || snapshot.HasUnreadable(keys.DroppedColumns, name);
         IsSettled = !IsUnreadable && record is (null or { State: TaskState.Ready });
-        _sources = record is null ? [] : record.Sources.ToHashSet(StringComparer.Ordinal);
+        _sources = record is null ? [with(StringComparer.Ordinal)] : record.Sources.ToHashSet(StringComparer.Ordinal);
         _registered = snapshot.Entries(keys.ShardSources, name).Select(entry => entry.Key.Source)
             .ToHashSet(StringComparer.Ordinal);
         HashSet<ShardTableId> joining = OpenOrders.Joining(name, OpenOrders.Of(keys, snapshot, name));

@@ -74,6 +74,7 @@ internal sealed record Alteration(
         parts = [.. parts.Where(part => !(ignoresKeys && part is AddForeignKey))];
         HashSet<string> defined =
         [
+            with(StringComparer.Ordinal),
             .. parts.OfType<AddColumn>().Select(add => add.Column).Where(IsNew),
             .. parts.OfType<ModifyColumn>().Select(change => change.Definition.Column.Name),
         ];

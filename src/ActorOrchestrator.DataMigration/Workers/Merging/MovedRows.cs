@@ -17,7 +17,7 @@ internal sealed class MovedRows(string source, TimeProvider time)
     /// <summary>A server sends its binlog a moment after the commit, and dates it in whole seconds.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(1);
 
-    private Dictionary<string, (long Timestamp, DateTimeOffset Time)> _heard = [];
+    private Dictionary<string, (long Timestamp, DateTimeOffset Time)> _heard = [with(StringComparer.Ordinal)];
     private (string Answers, long Since)? _settled;
 
     /// <summary>Of the row that has collided; null for none.</summary>

@@ -21,11 +21,13 @@ internal static class RelayKeeping
 
         HashSet<string> relayed =
         [
+            with(StringComparer.Ordinal),
             .. served.Select(bound => bound.Source).Append(Named(work))
                 .Where(source => source is not "" && IsRelayed(work, source)),
         ];
         HashSet<string> copied =
         [
+            with(StringComparer.Ordinal),
             .. work.Snapshot.Entries(work.Keys.RelayCopies, work.Worker).Select(copy => copy.Key.Source),
         ];
         foreach (string source in relayed.Where(source => !copied.Contains(source)))

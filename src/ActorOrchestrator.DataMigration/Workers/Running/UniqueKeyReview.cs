@@ -18,6 +18,7 @@ internal sealed class UniqueKeyReview(
     private readonly TaskGaps _gaps = new(setting.Config);
     private readonly LogFilter _filter = new(setting.Config.EventFilters, setting.Config.Matching);
     private Dictionary<TableName, (long Revision, int Shards)> _reviewed = [];
+    private Dictionary<TableName, long> _lackedKeysAt = [];
     private OtherSources? _seen;
     private long _reviewedAt;
 
@@ -25,8 +26,8 @@ internal sealed class UniqueKeyReview(
     /// <exception cref="RunnerException">AO-WRK-4245: the target refuses a key.</exception>
     public async ValueTask ReviewAsync(CancellationToken stop)
     {
-        if (ReferenceEquals(_seen, tracker.Others) || setting.Time.GetElapsedTime(_reviewedAt) < Interval
-            || !tracker.Others.AreRegistered)
+        bool hasNews = !ReferenceEquals(_seen, tracker.Others) || _lackedKeysAt.Count > 0;
+        if (!hasNews || setting.Time.GetElapsedTime(_reviewedAt) < Interval || !tracker.Others.AreRegistered)
         {
             return;
         }
@@ -39,6 +40,7 @@ internal sealed class UniqueKeyReview(
                 .Concat(tracker.State.Remains.Values).Where(one => one.IsOwn).Select(one => one.Target),
         ];
         Dictionary<TableName, (long, int)> reviewed = [];
+        Dictionary<TableName, long> lackedKeysAt = [];
         foreach (IGrouping<TableName, KeyValuePair<TableName, SyncTable>> shards in tracker.State.Tables
             .Where(one => !one.Value.IsDropped && own.Contains(one.Value.Target)).ToLookup(one => one.Value.Target))
         {
@@ -58,7 +60,18 @@ internal sealed class UniqueKeyReview(
 
             // This source may not have published its last changes yet.
             IEnumerable<TableSchema> local = shards.Select(one => one.Value.Schema);
-            foreach (IndexSchema key in await FindMissingAsync(name, local, published, stop).ConfigureAwait(false))
+            List<IndexSchema> missing = await FindMissingAsync(name, local, published, stop).ConfigureAwait(false);
+
+            // The target can be ahead of this worker's watch, so a shard may just have dropped the key on purpose.
+            // It is added only if the next review finds the same shards.
+            if (missing.Count > 0 && _lackedKeysAt.GetValueOrDefault(shard.Target) != published.Revision)
+            {
+                lackedKeysAt[shard.Target] = published.Revision;
+                reviewed.Remove(shard.Target);
+                continue;
+            }
+
+            foreach (IndexSchema key in missing)
             {
                 // A shard may have begun to drop this key while the target was building the previous one.
                 if (tracker.Others.Settled.GetValueOrDefault(shard.Target)?.Revision != published.Revision)
@@ -71,6 +84,7 @@ internal sealed class UniqueKeyReview(
             }
         }
 
+        _lackedKeysAt = lackedKeysAt;
         (_reviewed, _reviewedAt) = (reviewed, setting.Time.GetTimestamp());
     }
 

@@ -59,7 +59,8 @@ internal sealed class Connector(EtcdEndpoint endpoint, NetworkOptions options)
         var secure = new SslStream(plain, leaveInnerStreamOpen: false);
         try
         {
-            SslClientAuthenticationOptions tls = files.ToOptions(options.Tls.ServerName ?? endpoint.Host);
+            SslClientAuthenticationOptions tls =
+                files.ToOptions(options.Tls.ServerName ?? endpoint.Host, options.Secret);
             await secure.AuthenticateAsClientAsync(tls, timeout).ConfigureAwait(false);
             return secure.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
                 ? secure

@@ -47,7 +47,7 @@ internal sealed class GatewayClient(NetworkOptions options, Func<string?> token)
 
         var files = TlsFiles.Read(options.Tls);
         using X509Certificate2? certificate = files.Certificate;
-        SslClientAuthenticationOptions tls = files.ToOptions(options.Tls.ServerName ?? endpoint.Host);
+        SslClientAuthenticationOptions tls = files.ToOptions(options.Tls.ServerName ?? endpoint.Host, options.Secret);
         tls.ApplicationProtocols = null;
         using var secure = new SslStream(plain);
         secure.AuthenticateAsClient(tls);

@@ -4,6 +4,7 @@ namespace ActorOrchestrator.Etcd.Channels.Network;
 internal sealed record NetworkOptions(
     TimeProvider Time,
     EtcdTlsOptions Tls,
+    ClusterSecret Secret,
     TimeSpan ConnectTimeout,
     TimeSpan KeepAliveInterval,
     TimeSpan KeepAliveTimeout,
@@ -13,6 +14,7 @@ internal sealed record NetworkOptions(
     public static NetworkOptions From(EtcdClientOptions options) => new(
         options.Time,
         options.Tls,
+        options.Secret,
         options.ConnectTimeout,
         options.KeepAliveInterval,
         options.KeepAliveTimeout,

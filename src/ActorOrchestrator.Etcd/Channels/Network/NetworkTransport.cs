@@ -16,9 +16,8 @@ internal sealed class NetworkTransport(Func<GrpcLink, (GrpcChannel? Channel, Cal
     private bool _isClosed;
 
     public NetworkTransport(EtcdClientOptions options)
-        : this(new GrpcChannels(NetworkOptions.From(options)).Open)
-    {
-    }
+        : this(new GrpcChannels(NetworkOptions.From(options)).Open) =>
+        EtcdClientOptionsValidator.ThrowIfPasswordIsExposed(options);
 
     public bool SingleThreaded => false;
 

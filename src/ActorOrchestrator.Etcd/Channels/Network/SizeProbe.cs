@@ -74,7 +74,7 @@ internal sealed class SizeProbe(NetworkOptions options)
         var files = TlsFiles.Read(options.Tls);
         using X509Certificate2? certificate = files.Certificate;
         string serverName = options.Tls.ServerName ?? endpoint.Host;
-        SslClientAuthenticationOptions tls = files.ToOptions(serverName);
+        SslClientAuthenticationOptions tls = files.ToOptions(serverName, options.Secret);
         tls.ApplicationProtocols = null;
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, SslOptions = tls };
         using var http = new HttpClient(handler) { Timeout = RequestTimeout, MaxResponseContentBufferSize = MaxBytes };

@@ -36,7 +36,8 @@ internal sealed record TlsFiles(
 
     /// <summary>What TLS is told.</summary>
     /// <param name="serverName">The name that the server's certificate must have.</param>
-    public SslClientAuthenticationOptions ToOptions(string serverName) => new()
+    /// <param name="secret">For a server whose certificate is derived from it.</param>
+    public SslClientAuthenticationOptions ToOptions(string serverName, ClusterSecret secret) => new()
     {
         TargetHost = serverName,
         ApplicationProtocols = [SslApplicationProtocol.Http2],
@@ -46,6 +47,11 @@ internal sealed record TlsFiles(
         ClientCertificateContext = Certificate is null
             ? null
             : SslStreamCertificateContext.Create(Certificate, Chain, offline: true),
+        LocalCertificateSelectionCallback = Certificate is null
+            ? (_, _, _, server, _) => ServerTrust.ClientCertificateFor(secret, server)!
+            : null,
+        RemoteCertificateValidationCallback = (_, server, chain, errors) =>
+            ServerTrust.Require(secret, server, chain, errors),
     };
 
     private X509ChainPolicy? Policy()
@@ -96,17 +102,7 @@ internal sealed record TlsFiles(
     {
         try
         {
-            var certificate = X509Certificate2.CreateFromPem(certificates, key);
-            if (!OperatingSystem.IsWindows())
-            {
-                return certificate;
-            }
-
-            // Windows' TLS takes no key that exists only in memory.
-            using (certificate)
-            {
-                return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
-            }
+            return TlsKeys.MakeUsable(X509Certificate2.CreateFromPem(certificates, key));
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {

@@ -37,6 +37,7 @@ internal static class TableMerge
     {
         HashSet<string> keys =
         [
+            with(StringComparer.Ordinal),
             .. table.Indexes.SelectMany(index => index.IsPrimary ? index.Columns : [index.Columns[0]])
                 .Select(part => part.Name),
         ];

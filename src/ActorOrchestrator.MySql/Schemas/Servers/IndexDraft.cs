@@ -13,6 +13,7 @@ internal sealed class IndexDraft(TableSchema target, TableSchema source)
 
     private readonly HashSet<string> _spare =
     [
+        with(StringComparer.Ordinal),
         .. from index in target.Indexes
            where source.Index(index.Name)?.Resembles(index) is not true && !IsStandIn(index)
            select index.Name,

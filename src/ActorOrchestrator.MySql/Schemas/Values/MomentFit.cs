@@ -17,8 +17,11 @@ internal static class MomentFit
     public static string? Moment(string json, ColumnType type)
     {
         string form = type.Name is "DATE" ? Date : Forms[type.Decimals];
-        if (json.Length == form.Length + 2 && DateTime.TryParseExact(
-            json.AsSpan(1, form.Length), form, CultureInfo.InvariantCulture, DateTimeStyles.None, out _))
+
+        // .NET accepts the hour 24, and MySQL does not.
+        if (json.Length == form.Length + 2 && !json.Contains(" 24:", StringComparison.Ordinal)
+            && DateTime.TryParseExact(
+                json.AsSpan(1, form.Length), form, CultureInfo.InvariantCulture, DateTimeStyles.None, out _))
         {
             // Almost all are right as they are.
             return json;

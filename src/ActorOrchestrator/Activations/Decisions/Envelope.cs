@@ -22,9 +22,29 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public bool IsExempt { get; init; }
 
+    /// <inheritdoc cref="Inboxes.MessageHeader.WindowSeconds"/>
+    [JsonIgnore]
+    public TimeSpan? DuplicateWindow { get; init; }
+
     /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
     [JsonIgnore]
     public bool KeepsOrder { get; init; }
+
+    /// <inheritdoc cref="Inboxes.MessageHeader.Deadline"/>
+    [JsonIgnore]
+    public DateTimeOffset? Deadline { get; init; }
+
+    [JsonIgnore]
+    public FailureNotice? OnFailure { get; init; }
+
+    /// <summary>Whether it takes the place of a command that its commit removes, so that no limit may refuse it.
+    /// </summary>
+    [JsonIgnore]
+    public bool NeedsNoRoom { get; init; }
+
+    /// <summary>Whether its body is a state, which may be larger than a command.</summary>
+    [JsonIgnore]
+    public bool IsState { get; init; }
 
     /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
     public string? Outcome { get; init; }

@@ -50,13 +50,15 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
     /// <exception cref="JobException">It cannot travel.</exception>
     public Envelope Pack(JobKind kind, string id, object command)
     {
-        if (kind.Entities is null)
+        if (kind.SharedInbox is not { } shared)
         {
             return Pack(JobAddress.Of(kind.Name, id), command);
         }
 
         JobAddress.RequireName(id, "id of an entity");
-        return Pack(JobAddress.OfEntities(kind.Name), command, CodecOf(command.GetType())) with { Entity = id };
+        return kind.FindMisfit?.Invoke(command.GetType()) is { } misfit
+            ? throw new JobException("AO-JOB-0320", misfit)
+            : Pack(shared, command, CodecOf(command.GetType())) with { Entity = id };
     }
 
     /// <summary>The registered codec, or else the default.</summary>

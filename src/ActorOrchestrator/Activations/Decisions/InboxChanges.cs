@@ -17,9 +17,6 @@ internal sealed record InboxChanges(
     /// <inheritdoc cref="JobChanges.Writes"/>
     public ImmutableArray<RequestOp> Writes { get; init; } = [];
 
-    /// <inheritdoc cref="JobChanges.AppliesOnce"/>
-    public bool AppliesOnce { get; init; }
-
     /// <summary>Whether it sets or cancels the reminder with this name.</summary>
     public bool ChangesReminder(string name) => Cancelled.Contains(name, StringComparer.Ordinal)
         || Messages.Any(message => name.Equals(message.Reminder, StringComparison.Ordinal));

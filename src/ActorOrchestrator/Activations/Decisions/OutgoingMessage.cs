@@ -20,11 +20,17 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <summary>The id of the receiver, if that is an entity.</summary>
     public string? Entity { get; init; }
 
-    /// <summary>The hash of <see cref="Entity"/>, which several keys contain.</summary>
-    public long? Hash { get; init; }
-
     /// <inheritdoc cref="Envelope.IsExempt"/>
     public bool IsExempt { get; init; }
+
+    /// <inheritdoc cref="Envelope.NeedsNoRoom"/>
+    public bool NeedsNoRoom { get; init; }
+
+    /// <summary>Null unless it has an id, and its sender may be retried.</summary>
+    public IdHold? Hold { get; init; }
+
+    /// <inheritdoc cref="IRetriedWork.RepeatWindow"/>
+    public TimeSpan? RepeatWindow { get; init; }
 
     /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
     public bool IsCall { get; init; }

@@ -19,6 +19,14 @@ internal sealed record StoreUsage(long UsedBytes, long QuotaBytes, bool IsAssume
     /// <summary>The embedded etcd lets history fill three quarters, so less is no sign of trouble.</summary>
     public bool IsNearlyFull => Share >= NearlyFullShare;
 
+    /// <summary>The beginning of a sentence.</summary>
+    public string Describe()
+    {
+        double quota = QuotaBytes / (double)(1 << 20);
+        string whose = IsAssumed ? "an assumed" : "its";
+        return FormattableString.Invariant($"etcd uses {(int)(Share * 100)}% of {whose} quota of {quota:0.#} MiB");
+    }
+
     /// <param name="assumedBytes">The quota of an etcd that does not report it.</param>
     public static StoreUsage Of(StatusResponse status, long assumedBytes = DefaultQuota)
     {

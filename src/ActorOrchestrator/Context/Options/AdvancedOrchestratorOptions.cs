@@ -82,6 +82,12 @@ public sealed class AdvancedOrchestratorOptions
     [Allowed("1", "100000000")]
     public int TotalInboxLimit { get; set => field = _sources.ByCode(value); } = 250_000;
 
+    /// <summary>The memory in this process for active entities, their uncommitted turns and the bodies of waiting
+    /// commands. Beyond it, idle entities are passivated, and others wait.</summary>
+    /// <value>The default is 0 B, which means a quarter of the heap limit; 0 B to 1024 GiB.</value>
+    [Allowed("0B", "1024GiB")]
+    public long EntityMemoryBytes { get; set => field = _sources.ByCode(value); }
+
     /// <summary>The quota of an etcd that does not report it, as before 3.6. Durable commands and reminders are refused
     /// while etcd uses four fifths of it, and an alert says so. A process that has the default uses the leader's value.
     /// </summary>

@@ -40,16 +40,16 @@ internal sealed record ClientSource(
                 + "services.AddConfiguredEtcd(\"data\") before the orchestrator.");
     }
 
-    // The server shares the application's thread pool, so over a socket a starved pool would cost the session.
+    // The server shares the application's thread pool, so a starved pool would cost the session if it renewed leases.
     private static ClientSource Local(EtcdAddress address, EmbeddedAccess? access) =>
-        access is { OpenKeepAlives: { } open } && address.Equals(access.Address)
-            ? At(address) with { Transport = options => Split(open(), options) }
+        access is { Open: { } open } && address.Equals(access.Address)
+            ? At(address) with { Transport = options => Split(open, options) }
             : At(address);
 
-    private static SplitTransport Split(IEtcdTransport keepAlives, EtcdClientOptions options)
+    private static SplitTransport Split(Func<bool, IEtcdTransport> open, EtcdClientOptions options)
     {
         EtcdClientOptionsValidator.ThrowIfWrong(options);
-        return new SplitTransport(keepAlives, new NetworkTransport(options));
+        return new SplitTransport(keepAlives: open(true), others: open(false));
     }
 
     private static EtcdClientOptions Parse(string setting, string text)

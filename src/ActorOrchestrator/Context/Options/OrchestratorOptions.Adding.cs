@@ -197,6 +197,7 @@ public sealed partial class OrchestratorOptions
             (EtcdClientOptions options, Func<EtcdClientOptions, IEtcdTransport>? transport) = find(services);
             options.Time = services?.GetService<TimeProvider>() ?? options.Time;
             options.Log = services?.GetService<ILoggerFactory>()?.CreateLogger<EtcdClient>() ?? options.Log;
+            options.Secret = SecretServices.Find(services);
             configure?.Invoke(options);
             return transport is null ? new EtcdClient(options) : new EtcdClient(options, transport(options));
         };

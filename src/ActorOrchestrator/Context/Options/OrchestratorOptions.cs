@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Monitoring;
@@ -65,6 +67,8 @@ public sealed partial class OrchestratorOptions
     /// <summary>See <c>AddJobs</c>.</summary>
     internal List<JobKind> Jobs { get; } = [];
 
+    internal List<StartCheck> StartChecks { get; } = [];
+
     /// <summary>See <c>AddSchedule</c>. They join <see cref="Jobs"/> when the options have been checked.</summary>
     internal List<ScheduleDefinition> Schedules { get; } = [];
 
@@ -96,4 +100,11 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>The keys of what it runs, which <see cref="Hosting.HostSecrets"/> keeps from feeds.</summary>
     internal List<string> Secrets { get; } = [];
+
+    /// <summary>Opens the transport for direct calls between processes, which passes on the frames that it receives.
+    /// Null if such calls are stored.</summary>
+    internal Func<OrchestratorSetting, Action<byte[]>, ICallTransport>? CallTransport { get; set; }
+
+    /// <summary>The client of the orchestrator that was last started with these options; null before that.</summary>
+    internal Etcd.IEtcdClient? Client { get; set; }
 }

@@ -18,6 +18,7 @@ internal sealed partial class AlertTelemetry(Instruments instruments, ILogger lo
             Jobs = [.. reports.SelectMany(report => report.Jobs)],
             Inboxes = [.. reports.SelectMany(report => report.Inboxes)],
             Schedules = [.. reports.SelectMany(report => report.Schedules)],
+            ProjectionLags = [.. reports.SelectMany(report => report.ProjectionLags)],
         };
 
     public void Log(Alert[] begun, Alert[] ended)

@@ -165,6 +165,9 @@ internal sealed class Instruments : IDisposable
             "actororchestrator.jobs.inbox.age", () => Cluster.Inboxes.Select(AgeOf), "s",
             "How long the oldest command of a kind has waited.");
         _meter.CreateObservableGauge(
+            "actororchestrator.projections.lag", () => Cluster.ProjectionLags.Select(MeasurementOf), "s",
+            "How long ago a projection had applied all changes.");
+        _meter.CreateObservableGauge(
             "actororchestrator.schedules.next.time", NextRuns, "s", "When a schedule runs next, in Unix time.");
         _meter.CreateObservableGauge(
             "actororchestrator.schedules.last.outcome", LastRuns, "{run}", "1 for the outcome of the last run.");
@@ -177,6 +180,9 @@ internal sealed class Instruments : IDisposable
 
     private static Measurement<int> MeasurementOf(JobTally jobs) =>
         new(jobs.Count, new("kind", jobs.Kind), new("state", JobAlerts.Word(jobs.State)));
+
+    private static Measurement<double> MeasurementOf((string Name, TimeSpan Lag) projection) =>
+        new(projection.Lag.TotalSeconds, new KeyValuePair<string, object?>("projection", projection.Name));
 
     private static Measurement<long>[] SizesOf(InboxTally inboxes) =>
     [

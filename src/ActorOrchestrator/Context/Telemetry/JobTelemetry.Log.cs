@@ -30,7 +30,8 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public void Saved(string kind) => instruments.JobSaves.Add(1, Kind(kind));
 
     /// <param name="kind">Of the job that gets it.</param>
-    /// <param name="outcome">stored, duplicate, refused, unknown, acknowledged, failed, retried or dead_letter.</param>
+    /// <param name="outcome">stored, direct, duplicate, refused, unknown, acknowledged, failed, retried, given_up or
+    /// dead_letter.</param>
     public void CountCommand(string kind, string outcome) =>
         instruments.JobCommands.Add(1, Kind(kind), new("outcome", outcome));
 
@@ -134,6 +135,38 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void CallFailed(string code, string message, string entity, Exception fault);
 
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
+
+    [LoggerMessage(
+        317, LogLevel.Warning,
+        "{Code} {Address} does not answer direct calls, so they are stored. Check that it is reachable and has the "
+            + "same cluster secret. The last failure: {Cause}",
+        EventName = "OwnerUnreachable")]
+    public partial void OwnerUnreachable(string code, string address, string cause);
+
+    [LoggerMessage(
+        318, LogLevel.Warning, "{Code} {Count} more such lines about {Kind} were left out.",
+        EventName = "LinesLeftOut")]
+    public partial void LinesLeftOut(string code, long count, string kind);
+
+    [LoggerMessage(
+        319, LogLevel.Warning, "{Code} The state of {Entity} has {Bytes} bytes, which is near the limit of 256 KiB.",
+        EventName = "StateNearLimit")]
+    public partial void StateNearLimit(string code, string entity, int bytes);
+
+    [LoggerMessage(
+        350, LogLevel.Warning, "{Code} {Message} for {Entity} is given up: {Reason}", EventName = "CommandGivenUp")]
+    public partial void CommandGivenUp(string code, string message, string entity, string reason);
+
+    [LoggerMessage(
+        351, LogLevel.Warning,
+        "{Code} The handlers of {Kind} are not checked, because its actor could not be created with the id {Id}.",
+        EventName = "HandlersUnchecked")]
+    public partial void HandlersUnchecked(string code, string kind, string id, Exception fault);
+
+    [LoggerMessage(
+        352, LogLevel.Information, "The projection {Name} applies all states of {Kind}.",
+        EventName = "ProjectionRebuilds")]
+    public partial void ProjectionRebuilds(string name, string kind);
 
     [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
     private partial void LogStarted(string job, long token);

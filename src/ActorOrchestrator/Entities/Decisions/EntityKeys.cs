@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -7,13 +8,13 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>The keys of one kind of entities. <see cref="InboxKeys"/> has those of their commands and replies.
+/// <summary>The keys of one kind of entities. <see cref="EntityInboxKeys"/> has those that all kinds share.
 /// </summary>
-internal sealed class EntityKeys(InboxKeys inbox, string kind)
+internal sealed class EntityKeys(EntityInboxKeys inbox, string kind)
 {
-    public InboxKeys Inbox => inbox;
+    public EntityInboxKeys Inbox => inbox;
 
-    public JobAddress Address { get; } = JobAddress.OfEntities(kind);
+    public JobAddress Address { get; } = EntityInboxKeys.AddressOf(kind);
 
     public string Layout => inbox.EntityLayout(kind);
 
@@ -22,7 +23,7 @@ internal sealed class EntityKeys(InboxKeys inbox, string kind)
     /// <summary>Has a <see cref="PartitionReport"/> for each partition whose entities are behind.</summary>
     public string Reports => $"{inbox.Entities}report/{kind}/";
 
-    private string AllReminders => $"{inbox.Entities}due/{kind}/";
+    public string AllReminders => $"{inbox.Entities}due/{kind}/";
 
     public static string LayoutOf(int partitions) =>
         FormattableString.Invariant($$"""{"version":1,"hash":"{{EntityHash.Name}}","partitions":{{partitions}}}""");
@@ -41,9 +42,29 @@ internal sealed class EntityKeys(InboxKeys inbox, string kind)
 
     /// <param name="group">The commands or the dead letters.</param>
     public KeyRange Entries(string group, string entity) =>
-        inbox.Entries(Address, group + InboxKeys.KeyPrefixOf(entity));
+        inbox.Entries(Address, group + EntityInboxKeys.KeyPrefixOf(entity));
+
+    public KeyRange Commands(long hash) =>
+        inbox.Entries(Address, InboxKeys.Commands + EntityInboxKeys.KeyPrefixOf(hash));
+
+    /// <summary>The key that refuses the id of a stored command.</summary>
+    public string Seen(string entity, string id) =>
+        inbox.Seen(Address, InboxKeys.SeenNameAt(entity, IdText.Escape(id)));
+
+    /// <summary>Keeps the ids that the handler of an entry sends. A reminder moves between keys while it is retried,
+    /// but its entity's record lists it until its end.</summary>
+    public IdHold HoldOf(StoredMessage entry) => entry.Header is { Reminder: { } name, Entity: { } entity }
+        ? new IdHold([Record(entity)]) { Member = [name, "id"], Text = entry.Id }
+        : inbox.HoldOf(Address, entry);
 
     public string Record(string id) => Records + IdText.Escape(id);
+
+    /// <summary>The reverse of <see cref="Record"/>.</summary>
+    public string IdOf(ByteString record)
+    {
+        string name = record.ToStringUtf8()[Records.Length..];
+        return IdText.Unescape(name) ?? name;
+    }
 
     /// <summary>Where a reminder waits for its time.</summary>
     /// <param name="name">See <see cref="InboxKeys.ReminderName"/>.</param>

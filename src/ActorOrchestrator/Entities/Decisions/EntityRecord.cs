@@ -24,13 +24,7 @@ internal sealed record EntityRecord(ByteString? State, ImmutableSortedDictionary
         }
 
         int end = stored.Value.Span.IndexOf((byte)'\n');
-        ReadOnlyMemory<byte> rest = stored.Value.Memory[(end + 1)..];
-        if (end < 0 || rest.Span is [not (byte)'+', ..])
-        {
-            throw Damaged(cause: null);
-        }
-
-        EntityRecord record = None with { State = rest.IsEmpty ? null : ByteString.CopyFrom(rest.Span[1..]) };
+        EntityRecord record = None with { State = StateOf(stored) };
         if (end == 0)
         {
             return record;
@@ -40,16 +34,32 @@ internal sealed record EntityRecord(ByteString? State, ImmutableSortedDictionary
         {
             IReadOnlyDictionary<string, ReminderPointer> reminders =
                 JsonSerializer.Deserialize(stored.Value.Span[..end], EntityJson.Default.Reminders)
-                ?? throw Damaged(cause: null);
+                ?? throw Damaged(stored, cause: null);
             return record with { Reminders = None.Reminders.AddRange(reminders) };
         }
         catch (JsonException fault)
         {
-            throw Damaged(fault);
+            throw Damaged(stored, fault);
+        }
+    }
+
+    /// <summary>Reads only the state.</summary>
+    /// <exception cref="JobException">It is damaged.</exception>
+    public static ByteString? StateOf(KeyValue? stored)
+    {
+        if (stored is null)
+        {
+            return null;
         }
 
-        JobException Damaged(Exception? cause) =>
-            new("AO-JOB-0303", $"The key {stored.Key.ToStringUtf8()} is damaged.", cause: cause);
+        int end = stored.Value.Span.IndexOf((byte)'\n');
+        ReadOnlySpan<byte> rest = stored.Value.Span[(end + 1)..];
+        if (end < 0 || rest is [not (byte)'+', ..])
+        {
+            throw Damaged(stored, cause: null);
+        }
+
+        return rest.IsEmpty ? null : ByteString.CopyFrom(rest[1..]);
     }
 
     /// <returns>Null if the entity needs no key.</returns>
@@ -69,6 +79,9 @@ internal sealed record EntityRecord(ByteString? State, ImmutableSortedDictionary
     /// <summary>Whether the entry is a reminder that was cancelled or replaced after it had become due.</summary>
     public bool HasCancelled(StoredMessage entry) => entry.Header is { Reminder: { } name }
         && !string.Equals(Reminders.GetValueOrDefault(name)?.Id, entry.Id, StringComparison.Ordinal);
+
+    private static JobException Damaged(KeyValue stored, Exception? cause) =>
+        new("AO-JOB-0303", $"The key {stored.Key.ToStringUtf8()} is damaged.", cause: cause);
 }
 
 /// <param name="Id">The reminder's first stamp.</param>

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -6,51 +7,112 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>One save of a partition. A later write of a key replaces an earlier one, so an entity's state is written
-/// once however many of its turns the save has. Pure.</summary>
-internal sealed class PartitionBatch
+/// <summary>One commit of a partition. A later write of a key replaces an earlier one, so an entity's state is written
+/// once however many of its turns the commit has. Pure.</summary>
+/// <param name="now">From when the ids of its turns are remembered.</param>
+internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
 {
     // etcd allows 128, of which the session's request takes two.
     private const int MaxOperations = 126;
     private const int MaxBytes = 192 * 1024;
 
     private readonly Dictionary<string, ByteString?> _writes = new(StringComparer.Ordinal);
+    private readonly Dictionary<long, List<HandledId>> _handled = [];
+    private readonly List<IdWrites> _idWrites = [];
+    private int _idOperations;
     private int _commands;
     private long _bytes;
 
     public List<TurnChanges> Turns { get; } = [];
 
-    public bool IsEmpty => _writes.Count == 0;
+    public bool IsEmpty => _writes.Count + _idOperations == 0;
+
+    /// <summary>A failed command is put again, and an operator may remove it before a request is repeated.</summary>
+    public bool AppliesOnce => Turns.Exists(turn => turn.Failed is not null);
+
+    public IEnumerable<Envelope> Commands => Turns.SelectMany(turn => turn.Commands);
+
+    /// <summary>Adds a step of the expiry of ids, unless the batch is half full.</summary>
+    public void TryAddExpiry()
+    {
+        if (_writes.Count > MaxOperations / 2 || _bytes > MaxBytes / 2)
+        {
+            return;
+        }
+
+        IdWrites expiry = ids.Expire(now);
+        _idWrites.Add(expiry);
+        _idOperations += expiry.Operations.Count;
+        _bytes += expiry.Operations.Sum(operation => operation.CalculateSize());
+    }
 
     public bool TryAdd(TurnChanges turn)
     {
         bool isSeparate = !IsEmpty && (turn.CommitsAlone || Turns is [{ CommitsAlone: true }]);
-        if (isSeparate || !TryAdd(turn.Writes, turn.Commands))
+        long until = turn.Handled is null ? 0 : IdLog.EndOf(turn.ReplyWindow, now);
+        int idOperations = 0;
+        if (turn.Handled is { Reply: { } reply })
+        {
+            idOperations = (_handled.ContainsKey(until) ? 0 : 1) + (IdPage.IsLong(reply) ? 1 : 0);
+        }
+
+        if (isSeparate || !TryAdd(turn.Writes, turn.Commands, idOperations, turn.Handled?.Reply!.Length ?? 0))
         {
             return false;
+        }
+
+        if (turn.Handled is { } handled)
+        {
+            _handled.TryAdd(until, []);
+            _handled[until].Add(handled);
         }
 
         Turns.Add(turn);
         return true;
     }
 
-    public bool TryAdd(Dictionary<string, ByteString?> writes, IReadOnlyList<Envelope> commands)
+    public bool TryAdd(Dictionary<string, ByteString?> writes) => TryAdd(writes, [], idOperations: 0, idBytes: 0);
+
+    /// <summary>Called once, after the last addition.</summary>
+    public ImmutableArray<RequestOp> Complete()
     {
-        int keys = _writes.Count;
-        long bytes = _bytes + commands.Sum(command => command.Body.Length);
+        if (Turns.Exists(turn => turn.Turn.Entry.Header?.Type is EntityOrders.Erase))
+        {
+            ids.ClosePages();
+        }
+
+        _idWrites.AddRange(_handled.Select(generation => ids.Append(generation.Key, generation.Value)));
+        return
+        [
+            .. _writes.Select(write => OperationOf(write.Key, write.Value)),
+            .. _idWrites.SelectMany(writes => writes.Operations),
+        ];
+    }
+
+    public void OnCommitted() => _idWrites.ForEach(writes => writes.OnCommitted());
+
+    private static RequestOp OperationOf(string key, ByteString? value) =>
+        value is null ? Op.Delete(key) : Op.Put(ByteString.CopyFromUtf8(key), value);
+
+    private bool TryAdd(
+        Dictionary<string, ByteString?> writes, IReadOnlyList<Envelope> commands, int idOperations, int idBytes)
+    {
+        int operations = _writes.Count + _idOperations + idOperations;
+        long bytes = _bytes + idBytes + commands.Sum(command => command.Body.Length);
         foreach ((string key, ByteString? value) in writes)
         {
             if (!_writes.TryGetValue(key, out ByteString? replaced))
             {
-                keys++;
+                operations++;
             }
 
             bytes += (value?.Length ?? 0) - (replaced?.Length ?? 0);
         }
 
         int messages = _commands + commands.Count;
-        bool fits = bytes <= MaxBytes && messages <= ChangeEncoder.MaxMessages
-            && InboxTxn.OperationsOf(keys, messages) <= MaxOperations;
+        bool fits = bytes <= MaxBytes
+            && messages <= ChangeEncoder.MaxMessages
+            && InboxTxn.OperationsOf(operations, messages) <= MaxOperations;
         if (!fits && !IsEmpty)
         {
             return false;
@@ -61,27 +123,9 @@ internal sealed class PartitionBatch
             _writes[key] = value;
         }
 
+        _idOperations += idOperations;
         _commands = messages;
         _bytes = bytes;
         return true;
     }
-
-    public JobChanges ToChanges()
-    {
-        var changes = new JobChanges
-        {
-            ContinueOnRefusal = true,
-            AppliesOnce = Turns.Exists(turn => turn.Failed is not null),
-            Writes = [.. _writes.Select(write => OperationOf(write.Key, write.Value))],
-        };
-        foreach (Envelope command in Turns.SelectMany(turn => turn.Commands))
-        {
-            changes.Enqueue(command.To.Kind, command.To.Id, command);
-        }
-
-        return changes;
-    }
-
-    private static RequestOp OperationOf(string key, ByteString? value) =>
-        value is null ? Op.Delete(key) : Op.Put(ByteString.CopyFromUtf8(key), value);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
@@ -12,6 +13,10 @@ namespace ActorOrchestrator.Entities;
 /// <param name="Entities">A few of those that have waited or failed for longest, and the fullest.</param>
 internal sealed record PartitionReport(long Commands, long Weight, int InboxLimit, IReadOnlyList<LateEntity> Entities)
 {
+    /// <summary>A few entities whose states are near their limit; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? LargeStates { get; init; }
+
     /// <returns>Null if it is damaged. Its partition replaces it with the next change.</returns>
     public static PartitionReport? Decode(ByteString value)
     {

@@ -26,6 +26,15 @@ internal sealed class ReplyReader(Envelopes codecs, params Assembly[] own)
     /// <exception cref="JobException">The reply is of another type.</exception>
     public T Read<T>(ByteString reply)
     {
+        if (StoredReply.IsExpired(reply))
+        {
+            throw new JobException(
+                "AO-JOB-0324",
+                "The call was applied before, and its reply has expired. Do not repeat it with a new id. To keep "
+                    + "replies for as long as ids, set DuplicateWindow.",
+                isOutcomeUnknown: true);
+        }
+
         try
         {
             if (reply.IsEmpty)

@@ -13,9 +13,41 @@ namespace ActorOrchestrator.Entities;
 internal static class StoredReply
 {
     private const int MaxErrorLength = 2_000;
+    private const string DeadlineType = "ao:deadline";
 
     private static readonly byte[] UnknownMember =
         Encoding.UTF8.GetBytes($"{RememberedId.Released}{typeof(UnknownMemberException).FullName}\n");
+
+    // Release 0.5.0 takes it for a type that it lacks, and so also tells its caller that the call was applied.
+    private static readonly ByteString ExpiredReply = ByteString.CopyFromUtf8("=ao:expired\n");
+
+    private static readonly ByteString ErasedFailure = ByteString.CopyFromUtf8("-ao:erased\nIts entity was erased.");
+
+    /// <summary>The failure of a call whose deadline has passed. Its id may run again.</summary>
+    public static ByteString DeadlinePassed { get; } =
+        ByteString.CopyFromUtf8($"{RememberedId.Released}{DeadlineType}\nIts deadline has passed.");
+
+    /// <summary>Says only whether the call was applied.</summary>
+    public static ByteString Erased(ByteString reply)
+    {
+        bool hasNoData = reply.IsEmpty || reply == OfOrder(hasChanged: true) || reply == OfOrder(hasChanged: false);
+        if (hasNoData)
+        {
+            return reply;
+        }
+
+        return IsFailure(reply) ? ErasedFailure : ExpiredReply;
+    }
+
+    /// <summary>For a repetition of a call that was applied, and whose reply is gone.</summary>
+    public static ByteString Expired(MessageHeader call) =>
+        call.Id is null ? ExpiredReply : WithCommand(ExpiredReply, call.Type);
+
+    public static bool IsFailure(ByteString reply) => reply.Span is [(byte)'-', ..] || ReleasesId(reply);
+
+    public static bool ReleasesId(ByteString reply) => reply.Span is [(byte)RememberedId.Released, ..];
+
+    public static bool IsExpired(ByteString reply) => reply == ExpiredReply;
 
     /// <exception cref="JobException">It cannot be stored.</exception>
     public static ByteString Of<T>(T reply, Envelopes codecs, bool withType)
@@ -51,18 +83,30 @@ internal static class StoredReply
     /// <exception cref="JobException">It is the reply to a command of another type.</exception>
     public static ByteString WithoutCommand(ByteString reply, string type, string id)
     {
+        if (reply == ExpiredReply || reply == ErasedFailure)
+        {
+            return reply;
+        }
+
         byte[] end = Encoding.UTF8.GetBytes($"\n{type}");
         return reply.Span.EndsWith(end) ? ByteString.CopyFrom(reply.Span[..^end.Length]) : throw new JobException(
             "AO-JOB-0321",
-            $"{type} was not stored, because a command of another type has used the id {id} for this entity.");
+            $"{type} was not applied, because another command has used the id {id} for this entity: one of another "
+                    + "type, or one that was enqueued.");
     }
 
     /// <exception cref="JobException">The call has failed.</exception>
     public static void RequireSuccess(ByteString reply, string entity)
     {
-        if (reply.Span is [(byte)'-' or (byte)RememberedId.Released, ..])
+        if (IsFailure(reply))
         {
             string[] lines = reply.ToStringUtf8()[1..].Split('\n', 2);
+            if (lines[0] is DeadlineType)
+            {
+                throw new JobException(
+                    "AO-JOB-0326", $"The call to {entity} has changed nothing, because its deadline has passed.");
+            }
+
             throw new JobException("AO-JOB-0323", $"The call to {entity} has failed, and changed nothing: {lines[^1]}")
             {
                 ExceptionType = lines[0],

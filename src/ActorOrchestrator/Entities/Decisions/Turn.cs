@@ -6,11 +6,13 @@ namespace ActorOrchestrator.Entities;
 
 /// <summary>One command for one entity, and what its handler has made of it.</summary>
 /// <param name="before">Includes the turns that are not committed yet.</param>
-internal sealed class Turn(string entity, StoredMessage entry, EntityRecord before)
+internal sealed class Turn(string entity, EntityCommand command, EntityRecord before)
 {
     public string Entity => entity;
 
-    public StoredMessage Entry => entry;
+    public EntityCommand Command => command;
+
+    public StoredMessage Entry => command.Entry;
 
     public EntityRecord Before => before;
 
@@ -36,6 +38,9 @@ internal sealed class Turn(string entity, StoredMessage entry, EntityRecord befo
     /// <summary>A turn can also fail before its handler, such as in an older version, or after it, at a limit.
     /// </summary>
     public bool HasHandlerThrown { get; set; }
+
+    /// <summary>Whether its handler has returned, and its writes are decided.</summary>
+    public bool IsPlanned { get; set; }
 
     /// <summary>Never completes if the turn fails or is lost.</summary>
     public TaskCompletionSource Committed { get; } = new();

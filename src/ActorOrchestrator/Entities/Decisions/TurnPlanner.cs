@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
@@ -9,6 +10,14 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
 {
     // With the largest state and reply, a turn then still fits beside the other parts of a request.
     private const int MaxMessageBytes = 192 * 1024;
+
+    // A call without an id need only be recognized when its caller stores it after a direct attempt.
+    private static readonly TimeSpan AttemptWindow = TimeSpan.FromMinutes(2);
+
+    /// <summary>For how long the result of a call is kept.</summary>
+    /// <param name="explicitWindow">The caller's <c>DuplicateWindow</c>; null for the default.</param>
+    public static TimeSpan ReplyWindowOf(bool hasId, TimeSpan? explicitWindow) =>
+        hasId ? explicitWindow ?? IdLog.DefaultReplyWindow : AttemptWindow;
 
     /// <exception cref="JobException">The turn exceeds a limit.</exception>
     public TurnChanges Succeed(Turn turn)
@@ -24,7 +33,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         {
             if (reminders.TryGetValue(name, out ReminderPointer? old))
             {
-                Remove(changes, old.Entry);
+                Remove(changes.Writes, old.Entry);
                 reminders = reminders.Remove(name);
             }
 
@@ -37,7 +46,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
 
         RequireLimits(turn, reminders.Count);
         Store(changes, new EntityRecord(turn.State, reminders));
-        Acknowledge(changes, turn.Entry, turn.Reply);
+        Acknowledge(changes, turn.Command, turn.Reply);
         return changes;
     }
 
@@ -47,7 +56,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         EntityRecord record = turn.Before;
         switch (turn.Entry.Header!.Type)
         {
-            case EntityOrders.Delete:
+            case EntityOrders.Delete or EntityOrders.Erase:
                 turn.Delete();
                 turn.Reply = StoredReply.OfOrder(record.State is not null || !record.Reminders.IsEmpty);
                 return Succeed(turn);
@@ -73,16 +82,38 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     public TurnChanges Answer(Turn turn, bool hasChanged)
     {
         var changes = new TurnChanges(turn);
-        Acknowledge(changes, turn.Entry, StoredReply.OfOrder(hasChanged));
+        Acknowledge(changes, turn.Command, StoredReply.OfOrder(hasChanged));
         return changes;
     }
 
-    public TurnChanges Discard(Turn order, StoredMessage command, string reason)
+    /// <summary>Removes a stored command whose id was handled.</summary>
+    /// <param name="reply">As the first call has got it.</param>
+    public Dictionary<string, ByteString?> AnswerRepetition(StoredMessage entry, ByteString reply)
+    {
+        Dictionary<string, ByteString?> writes = new(StringComparer.Ordinal);
+        RemoveAndReply(writes, entry, reply);
+        return writes;
+    }
+
+    public TurnChanges Discard(Turn order, EntityCommand command, string reason)
     {
         TurnChanges changes = Answer(order, hasChanged: true);
         changes.Discarded = command;
-        Acknowledge(changes, command, FailureOf(command, new JobException("AO-JOB-0321", reason), isRefusal: true));
+        ByteString failure = FailureOf(command.Entry, new JobException("AO-JOB-0321", reason), isRefusal: true);
+        Withdraw(changes, command, failure);
         return changes;
+    }
+
+    public TurnChanges Expire(Turn turn)
+    {
+        string last = turn.Entry.Header!.Error is { } error ? $" Its last attempt has failed: {error}" : "";
+        return GiveUp(turn, $"Its deadline has passed.{last}", StoredReply.DeadlinePassed);
+    }
+
+    public TurnChanges WithdrawForErasure(Turn turn)
+    {
+        const string Reason = "Its entity was erased.";
+        return GiveUp(turn, Reason, FailureOf(turn.Entry, new JobException("AO-JOB-0326", Reason), isRefusal: true));
     }
 
     /// <summary>Holds a command that crashes processes, and so its entity, until an operator retries or discards it.
@@ -109,12 +140,23 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (entry.Header is { Callers: not null })
         {
             changes.IsFailedCall = true;
-            Acknowledge(changes, entry, FailureOf(entry, fault, isRefusal: turn.HasHandlerThrown));
+            bool isRefusal = turn.HasHandlerThrown && !IsOutOfMemory(fault);
+            Acknowledge(changes, turn.Command, FailureOf(entry, fault, isRefusal));
             return changes;
         }
 
         string error = ErrorText.Of(fault);
-        StoredMessage next = Redelivery.AfterFailure(entry, error, fault is PermanentFailureException, retries, now);
+
+        // A retry would exceed the limit again, and the command that makes room would wait behind it.
+        bool isPermanent = fault is PermanentFailureException
+            || (fault is JobException { Code: JobException.LimitExceededCode } && !turn.HasHandlerThrown);
+        StoredMessage next = Redelivery.AfterFailure(entry, error, isPermanent, retries, now);
+        if (Redelivery.IsDeadLetter(next) && entry.Header?.OnFailure is not null)
+        {
+            // Its sender compensates for it, so no operator may retry it afterwards.
+            return GiveUp(turn, next.Header!.Error!, FailureOf(entry, fault, isRefusal: true));
+        }
+
         changes.Failed = next;
         string location = next.Name;
         if (Redelivery.IsDeadLetter(next))
@@ -130,7 +172,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         else
         {
             // A reminder waits for its retry outside the inbox, because a later command may cancel it.
-            Remove(changes, entry.Name);
+            Remove(changes.Writes, entry.Name);
             location = Schedule(changes, next.NotBefore, next.Stamp, next.Value);
         }
 
@@ -148,9 +190,14 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private static ByteString FailureOf(StoredMessage call, Exception fault, bool isRefusal) =>
         StoredReply.OfFailure(fault, isFinal: isRefusal && call.Header?.Callers is []);
 
+    // It says nothing about the command, so a repetition of the id must run again.
+    private static bool IsOutOfMemory(Exception? fault) =>
+        fault is not null && (fault is OutOfMemoryException || IsOutOfMemory(fault.InnerException));
+
     private static void RequireLimits(Turn turn, int reminders)
     {
         const int Max = ChangeEncoder.MaxMessages;
+        turn.Commands.ForEach(MessageEncoder.RequireSize);
         int count = turn.Commands.Count + turn.Reminders.Count;
         long bytes = turn.Commands.Sum(command => (long)command.Body.Length)
             + turn.Reminders.Values.Sum(reminder => (long?)reminder?.Value.Length ?? 0);
@@ -160,6 +207,30 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
                 "AO-JOB-0302",
                 $"The handler has sent, set or cancelled {count} commands and reminders with {bytes} bytes, and leaves "
                 + $"{reminders} reminders. Allowed: {Max} with {MaxMessageBytes} bytes, and {Max} reminders.");
+        }
+    }
+
+    private TurnChanges GiveUp(Turn turn, string reason, ByteString failure)
+    {
+        var changes = new TurnChanges(turn) { GivenUp = reason, IsFailedCall = turn.Entry.Header!.Callers is not null };
+        Withdraw(changes, turn.Command, failure);
+        return changes;
+    }
+
+    private void Withdraw(TurnChanges changes, EntityCommand command, ByteString failure)
+    {
+        Acknowledge(changes, command, failure);
+        if (command.Entry.Header is { OnFailure: { } notice } header)
+        {
+            var told = new Envelope(EntityInboxKeys.AddressOf(notice.Kind), notice.Type, notice.Body, Ask: 0)
+            {
+                Entity = notice.Entity,
+                IsExempt = true,
+                NeedsNoRoom = true,
+                Trace = header.Trace,
+                TraceState = header.TraceState,
+            };
+            changes.Commands = [told];
         }
     }
 
@@ -180,53 +251,68 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         }
     }
 
-    private void Acknowledge(TurnChanges changes, StoredMessage entry, ByteString reply)
+    private void Acknowledge(TurnChanges changes, EntityCommand command, ByteString result)
     {
-        Remove(changes, entry.Name);
-        if (entry.Header is { Callers: not null } call)
+        MessageHeader header = command.Entry.Header!;
+        bool hasReplyWithId = header is { Callers: not null, Id: not null };
+        ByteString reply = hasReplyWithId ? StoredReply.WithCommand(result, header.Type) : result;
+        if (command.Caller is { } caller)
         {
-            changes.Writes[keys.Inbox.Reply(entry.Stamp)] =
-                call.Id is null ? reply : StoredReply.WithCommand(reply, call.Type);
+            changes.DirectReply = (caller, reply);
+        }
+        else
+        {
+            RemoveAndReply(changes.Writes, command.Entry, reply);
+        }
+
+        if (!EntityOrders.Overtakes(command.Entry))
+        {
+            Remember(changes, command, reply);
         }
     }
 
-    private void Remove(TurnChanges changes, string name)
+    private static void Remember(TurnChanges changes, EntityCommand command, ByteString reply)
+    {
+        MessageHeader header = command.Entry.Header!;
+        TimeSpan? explicitWindow = header.WindowSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+        uint tag = HandledId.TagOf(InboxKeys.NumberOf(command.Entry.Name));
+
+        // A call that has failed has changed nothing. Once its reply is gone, it may run again.
+        bool outlastsReply = explicitWindow is null && !StoredReply.IsFailure(reply);
+        if (command.IdHash is { } id && header.Callers is not null && !StoredReply.ReleasesId(reply))
+        {
+            changes.Handled = new HandledId(id, tag, reply, outlastsReply);
+            changes.ReplyWindow = ReplyWindowOf(hasId: true, explicitWindow);
+        }
+        else if (header.Callers is not null)
+        {
+            changes.Handled = new HandledId(command.StampHash!.Value, tag, reply, OutlastsReply: false);
+            changes.ReplyWindow = ReplyWindowOf(header.Id is not null, explicitWindow);
+        }
+        else if (command.IdHash is { } enqueued && outlastsReply)
+        {
+            // With an explicit window, the key that its sender has stored lasts for all of it.
+            changes.Handled = new HandledId(enqueued, tag, ByteString.Empty, OutlastsReply: true);
+            changes.ReplyWindow = IdLog.DefaultReplyWindow;
+        }
+    }
+
+    private void RemoveAndReply(Dictionary<string, ByteString?> writes, StoredMessage entry, ByteString reply)
+    {
+        Remove(writes, entry.Name);
+        if (entry.Header!.Callers is not null)
+        {
+            writes[keys.Inbox.Reply(entry.Stamp)] = reply;
+        }
+    }
+
+    private void Remove(Dictionary<string, ByteString?> writes, string name)
     {
         bool isWaitingReminder = name.StartsWith(InboxKeys.Reminders, StringComparison.Ordinal);
-        changes.Writes[isWaitingReminder ? keys.Reminder(partition, name) : keys.Entry(name)] = null;
+        writes[isWaitingReminder ? keys.Reminder(partition, name) : keys.Entry(name)] = null;
         if (keys.Inbox.WeightMarker(keys.Address, name) is { } marker)
         {
-            changes.Writes[marker] = null;
+            writes[marker] = null;
         }
     }
-}
-
-/// <summary>What is committed for one turn, together or not at all.</summary>
-internal sealed class TurnChanges(Turn turn)
-{
-    public Turn Turn => turn;
-
-    public EntityRecord After { get; set; } = turn.Before;
-
-    /// <summary>By key. Null deletes it.</summary>
-    public Dictionary<string, ByteString?> Writes { get; } = new(StringComparer.Ordinal);
-
-    public IReadOnlyList<Envelope> Commands { get; init; } = [];
-
-    /// <summary>The time of the earliest reminder that it stores.</summary>
-    public DateTimeOffset? DueAt { get; set; }
-
-    /// <summary>What the entry has become, if it is retried or a dead letter.</summary>
-    public StoredMessage? Failed { get; set; }
-
-    public bool IsFailedCall { get; set; }
-
-    /// <summary>The waiting command that an order removes.</summary>
-    public StoredMessage? Discarded { get; set; }
-
-    /// <summary>Whether <see cref="Failed"/> stays the entity's first command.</summary>
-    public bool KeepsPlace { get; set; }
-
-    /// <summary>Set after a shared commit was refused, to find out whose commands are the cause.</summary>
-    public bool CommitsAlone { get; set; }
 }

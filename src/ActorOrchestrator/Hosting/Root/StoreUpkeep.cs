@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -38,7 +39,7 @@ internal sealed class StoreUpkeep : IDisposable
         InboxKeys keys = new JobKeys(setting.Reserved.Root).Inbox;
         var store = new EtcdCommitStore(setting.Etcd);
         _quota = new StoreQuota(store, keys.Quota, setting.Options.Advanced.AssumedQuotaBytes);
-        _ids = new IdExpiryClient(store, keys);
+        _ids = new IdExpiryClient(store, keys, new EntityInboxKeys(keys.Root));
         _leasedIds = new LeasedIdClient(setting.Etcd, keys);
     }
 

@@ -16,13 +16,15 @@ internal sealed class Allowance
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PausePerKey = TimeSpan.FromMicroseconds(20);
 
-    // A slow sender must also notice what others have added.
-    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
-
     private long _spent;
     private TimeSpan? _countedAt;
 
+    /// <summary>After which a slow sender counts again, to notice what others have added.</summary>
+    public TimeSpan MaxAge { get; init; } = TimeSpan.FromMinutes(1);
+
     public long Counted { get; private set; }
+
+    public long Estimate => Counted + _spent;
 
     public bool NeedsCount(int weight, long limit, TimeSpan now)
     {

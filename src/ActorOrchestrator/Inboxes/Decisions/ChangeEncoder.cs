@@ -18,8 +18,8 @@ internal static class ChangeEncoder
             ? null
             : new JobException(
                 "AO-JOB-0301",
-                $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient, or for entities "
-                + "with AddEntities or AddEntityClient.");
+                $"This process has no entities or jobs of the kind \"{kind}\". Add entities with AddEntities or "
+                + "AddEntityClient, and jobs with AddJobs or AddJobClient.");
 
     /// <exception cref="JobException">The process has not added the kind.</exception>
     public static JobKind KindOf(string kind, List<JobKind> kinds) =>
@@ -48,7 +48,7 @@ internal static class ChangeEncoder
         DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
         if (changes.Commands.Count + changes.Reminders.Count == 0)
         {
-            return new InboxChanges(ticket, [], []) { Writes = changes.Writes, AppliesOnce = changes.AppliesOnce };
+            return new InboxChanges(ticket, [], []) { Writes = changes.Writes };
         }
 
         RequireCount(changes, path);

@@ -9,7 +9,8 @@ namespace ActorOrchestrator.Inboxes;
 /// <remarks>An entry is named relative to its inbox: <c>c/{segment}/{stamp}</c> for a command, <c>r/{time}/{stamp}</c>
 /// for a reminder, and <c>d/{stamp}</c> for a dead letter.</remarks>
 /// <param name="root">The prefix of all keys of jobs.</param>
-internal sealed class InboxKeys(string root)
+/// <param name="folder">Of the entries and their weights, for a family of inboxes that has its own.</param>
+internal class InboxKeys(string root, string folder = "")
 {
     public const string Commands = "c/";
     public const string Reminders = "r/";
@@ -18,12 +19,10 @@ internal sealed class InboxKeys(string root)
     /// <summary>The weights above 1: a message weighs its size in KiB, rounded up to one of these.</summary>
     public static ImmutableArray<int> LargeWeights { get; } = [4, 16, 64];
 
-    /// <summary>Has the entries of all jobs, and nothing else.</summary>
-    public KeyPrefix All { get; } = KeyPrefix.Own($"{root}inbox");
+    /// <summary>Has the entries of all these inboxes, and nothing else.</summary>
+    public KeyPrefix All { get; } = KeyPrefix.Own($"{root}{folder}inbox");
 
-    /// <summary>Has all keys of entities but their commands' ids. Only the owner of a partition watches its entries.
-    /// </summary>
-    public string Entities { get; } = $"{root}entity/";
+    public string Root => root;
 
     public string CursorsPrefix => $"{root}cursor/";
 
@@ -38,7 +37,7 @@ internal sealed class InboxKeys(string root)
     /// <summary>No escaped id begins like the name for a message without one, or has a slash.</summary>
     public static string SeenName(string? id, string stamp) => id is null ? $"%-{stamp}" : IdText.Escape(id);
 
-    /// <summary>The entities of a kind share an inbox, but each has its own ids.</summary>
+    /// <summary>Receivers that share an inbox have their own ids.</summary>
     public static string SeenNameAt(string? entity, string name) =>
         entity is null ? name : $"{IdText.Escape(entity)}/{name}";
 
@@ -48,10 +47,6 @@ internal sealed class InboxKeys(string root)
 
     public static string CommandName(long segment, string stamp) => $"{Commands}{Hex(segment)}/{stamp}";
 
-    /// <summary>An entity's hash takes the place of the segment, so each partition is a range of keys.</summary>
-    public static string CommandName(OutgoingMessage command, long segment) =>
-        CommandName(command.Hash ?? segment, command.Stamp);
-
     public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
         $"{Reminders}{Hex(dueAt.UtcTicks)}/{stamp}";
 
@@ -59,9 +54,6 @@ internal sealed class InboxKeys(string root)
     public static string DeadLetterName(string key) => DeadLetters + key;
 
     public static string WithoutGroup(string name) => name[Commands.Length..];
-
-    /// <summary>How the keys of an entity's commands and dead letters begin.</summary>
-    public static string KeyPrefixOf(string entity) => $"{Hex(EntityHash.Of(entity))}/";
 
     /// <summary>The segment of a command, or the time of a reminder in ticks; 0 if the name has neither.</summary>
     public static long NumberOf(string name) => name.Length > 18
@@ -88,16 +80,31 @@ internal sealed class InboxKeys(string root)
             ? weight
             : 1;
 
-    public string Entry(string path, string name) => $"{RootOf(path)}inbox/{path}/{name}";
+    /// <summary>Whether the inbox has these keys. A family with its own folder is asked before the jobs.</summary>
+    public virtual bool Has(JobAddress path) => true;
+
+    /// <summary>The name that an entry gets as a dead letter.</summary>
+    public virtual string DeadLetterOf(string entry) => DeadLetterName(StampOf(entry));
+
+    /// <summary>The key that is deleted together with the key of the entry's id; null if there is none.</summary>
+    public virtual string? ReplyOf(string entry) => null;
+
+    /// <summary>The keys of which one exists while a message may be delivered: as its entry, as a dead letter, or as
+    /// the retry of that.</summary>
+    /// <param name="seenName">See <see cref="SeenName"/>.</param>
+    public string[] TracesOf(string path, string entry, string seenName) =>
+        [Entry(path, entry), Entry(path, DeadLetterOf(entry)), $"{Seen(path, seenName)}/"];
+
+    /// <summary>Keeps the ids that the handler of an entry sends.</summary>
+    public IdHold HoldOf(string path, StoredMessage entry) =>
+        new(TracesOf(path, entry.Name, SeenNameAt(entry.Header?.Entity, IdText.Escape(entry.Id))));
+
+    public string Entry(string path, string name) => $"{All.Text}{path}/{name}";
 
     /// <summary>The job and the entry's name of a key of an inbox; null if it is no entry.</summary>
     public (string Path, string Name)? Parse(string key)
     {
         int start = All.Text.Length;
-        if (key.StartsWith(Entities, StringComparison.Ordinal))
-        {
-            start += Entities.Length - root.Length;
-        }
 
         int afterKind = key.IndexOf('/', start);
         int afterId = afterKind < 0 ? -1 : key.IndexOf('/', afterKind + 1);
@@ -133,29 +140,6 @@ internal sealed class InboxKeys(string root)
     /// <param name="name">See <see cref="SeenName"/>.</param>
     public string Seen(string path, string name) => $"{root}seen/{path}/{name}";
 
-    /// <summary>The prefix of the replies to all calls of the process that has made a stamp.</summary>
-    public string RepliesTo(string stamp) => $"{Entities}reply/{(stamp.Length >= 24 ? stamp[16..24] : "")}/";
-
-    /// <summary>Has an entity's reply for as long as the id of its call is remembered.</summary>
-    public string Reply(string stamp) => RepliesTo(stamp) + stamp;
-
-    /// <summary>Has the format, the hash and the number of partitions of a kind of entities.</summary>
-    public string EntityLayout(string kind) => $"{Entities}kind/{kind}";
-
-    /// <summary>Written by a sender that finds no layout, so that commands without a host are noticed.</summary>
-    public string UnhostedMarker(string kind) => $"{EntityLayout(kind)}/unhosted";
-
-    /// <summary>Exists while the entity has a state or a reminder.</summary>
-    public string EntityRecord(string kind, string id) => $"{Entities}state/{kind}/{IdText.Escape(id)}";
-
-    /// <returns>The key that must not exist when the message is stored; null if there is none.</returns>
-    public string? FullMarker(OutgoingMessage message) =>
-        message is { Hash: { } hash, IsExempt: false } ? FullMarker(message.To.Kind, hash) : null;
-
-    /// <summary>Exists while the inbox of one entity is full. Its partition writes it, so senders need not count.
-    /// </summary>
-    public string FullMarker(string kind, long hash) => $"{Entities}full/{kind}/{Hex(hash)}";
-
     /// <summary>See <see cref="RememberedId"/>. Another format would get another folder.</summary>
     public string ExpiryRecord(long unixSeconds, string name) => $"{root}expiry/{Hex(unixSeconds)}/{name}";
 
@@ -165,12 +149,12 @@ internal sealed class InboxKeys(string root)
     /// <summary>Exists beside a large entry, because etcd can count keys but cannot add up their sizes. Null for an
     /// entry of weight 1.</summary>
     public string? WeightMarker(string path, string name) =>
-        WeightOf(name) is > 1 and var weight ? $"{WeightPrefix(RootOf(path), weight)}{path}/{StampOf(name)}" : null;
+        WeightOf(name) is > 1 and var weight ? $"{WeightPrefix(weight)}{path}/{StampOf(name)}" : null;
 
     /// <param name="weight">One of <see cref="LargeWeights"/>.</param>
     /// <param name="path">Null for all jobs.</param>
     public KeyRange WeightMarkers(int weight, string? path) =>
-        KeyRange.Prefix(path is null ? WeightPrefix(root, weight) : $"{WeightPrefix(RootOf(path), weight)}{path}/");
+        KeyRange.Prefix(path is null ? WeightPrefix(weight) : $"{WeightPrefix(weight)}{path}/");
 
     /// <summary>All keys of a job's inbox, beginning with its entries, but not <see cref="Committed"/>, which belongs
     /// to its claim.</summary>
@@ -180,10 +164,8 @@ internal sealed class InboxKeys(string root)
         KeyRange.Prefix($"{root}seen/{path}/"), .. LargeWeights.Select(weight => WeightMarkers(weight, path)),
     ];
 
-    private static string Hex(long number) => number.ToString("x16", CultureInfo.InvariantCulture);
+    protected static string Hex(long number) => number.ToString("x16", CultureInfo.InvariantCulture);
 
-    private static string WeightPrefix(string parent, int weight) =>
-        string.Create(CultureInfo.InvariantCulture, $"{parent}weight/{weight}/");
-
-    private string RootOf(string path) => JobAddress.FromPath(path).IsEntities ? Entities : root;
+    private string WeightPrefix(int weight) =>
+        string.Create(CultureInfo.InvariantCulture, $"{root}{folder}weight/{weight}/");
 }

@@ -33,28 +33,6 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
         .SelectMany(read => read.ResponseRange.Kvs).DistinctBy(kv => kv.Key)
         .ToDictionary(kv => kv.Key.ToStringUtf8(), StringComparer.Ordinal);
 
-    /// <summary>Requires that the job is as it was seen, so its deletion has not begun since, and that its segment is
-    /// still open. So all commands of a segment are committed before those of the next one.</summary>
-    /// <param name="tail">As it was seen.</param>
-    /// <param name="closesSegment">Whether later commits go to the next segment.</param>
-    public void RequireTail(InboxTail tail, bool closesSegment)
-    {
-        if (ReferenceEquals(tail, InboxTail.OfEntities))
-        {
-            return;
-        }
-
-        var spec = KeyRange.Single(tail.SpecKey);
-        var key = KeyRange.Single(tail.Key);
-        request.Compare.Add(Guard.ModRevision(spec).EqualTo(tail.SpecModified));
-        request.Compare.Add(Guard.Version(key).EqualTo(tail.Segment));
-        request.Failure.Add(Op.Get(key));
-        if (closesSegment)
-        {
-            request.Success.Add(Op.Put(key.Key, ByteString.Empty));
-        }
-    }
-
     /// <summary>Requires that a reminder's name still leads to an entry.</summary>
     /// <param name="path">The job.</param>
     /// <param name="reminder">The name that the application gave it.</param>
@@ -65,21 +43,6 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
         request.Compare.Add(entry is null ? Guard.IsAbsent(pointer) : Guard.Value(pointer).EqualTo(entry));
         request.Failure.Add(Op.Get(pointer));
     }
-
-    /// <summary>If the command is for an entity, requires that its inbox is not full.</summary>
-    public void RequireRoom(OutgoingMessage command)
-    {
-        if (keys.FullMarker(command) is { } marker)
-        {
-            request.Compare.Add(Guard.IsAbsent(marker));
-            request.Failure.Add(Op.Get(marker));
-        }
-    }
-
-    /// <param name="message">A command.</param>
-    /// <param name="segment">Guarded by <see cref="RequireTail"/>.</param>
-    public void AddCommand(OutgoingMessage message, long segment) =>
-        Add(message, InboxKeys.CommandName(message, segment));
 
     /// <param name="message">A reminder.</param>
     /// <param name="replaced">The entry that has its name so far; null if none has.</param>
@@ -104,6 +67,15 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
         {
             RemoveNamed(path, entry);
             Point(path, reminder, entry: null);
+        }
+    }
+
+    public void Add(OutgoingMessage message, string name)
+    {
+        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(keys.Entry(message.To, name)), message.Value));
+        if (keys.WeightMarker(message.To, name) is { } marker)
+        {
+            request.Success.Add(Op.Put(marker, ""));
         }
     }
 
@@ -140,15 +112,6 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
             Remove(path, entry);
         }
     }
-
-    private void Add(OutgoingMessage message, string name)
-    {
-        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(keys.Entry(message.To, name)), message.Value));
-        if (keys.WeightMarker(message.To, name) is { } marker)
-        {
-            request.Success.Add(Op.Put(marker, ""));
-        }
-    }
 }
 
 /// <summary>Where new entries of a job go.</summary>
@@ -158,11 +121,6 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
 /// <param name="Segment">The version of that key.</param>
 internal sealed record InboxTail(ByteString SpecKey, long SpecCreated, ByteString Key, long Segment)
 {
-    /// <summary>An entity need not exist, and its partition reads all its commands, so there is nothing to require.
-    /// </summary>
-    public static InboxTail OfEntities { get; } =
-        new(ByteString.Empty, 0, ByteString.Empty, 0) { SpecModified = 0, IsDeleted = false };
-
     public required long SpecModified { get; init; }
 
     /// <summary>Whether the job is being deleted, and would never handle a new entry.</summary>

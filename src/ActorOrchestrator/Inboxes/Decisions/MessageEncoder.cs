@@ -15,14 +15,28 @@ internal sealed class MessageEncoder(int sender)
     private readonly Lock _lock = new();
     private long _lastTicks;
 
+    /// <exception cref="JobException">It is too large.</exception>
+    public static void RequireSize(Envelope message)
+    {
+        if (message.Body.Length > MaxBytes && !message.IsState)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"{message.Type} has {message.Body.Length} bytes. Allowed for a durable command or a reminder: up to "
+                    + $"{MaxBytes}. Store the data elsewhere, and send where it is.");
+        }
+    }
+
     /// <param name="message">Addressed to the path of a job.</param>
     /// <param name="id">Null if the sender gave none.</param>
     /// <param name="now">The sender's time.</param>
     /// <param name="span">The sender's trace; null if it has none.</param>
     /// <param name="callers">See <see cref="MessageHeader.Callers"/>.</param>
+    /// <param name="hold">See <see cref="MessageHeader.Hold"/>.</param>
     /// <exception cref="JobException">It exceeds a limit.</exception>
     public OutgoingMessage Command(
-        Envelope message, string? id, DateTimeOffset now, Activity? span, IReadOnlyList<string>? callers = null)
+        Envelope message, string? id, DateTimeOffset now, Activity? span, IReadOnlyList<string>? callers = null,
+        IdHold? hold = null)
     {
         if (id is not null)
         {
@@ -37,6 +51,10 @@ internal sealed class MessageEncoder(int sender)
             Callers = callers,
             WantsReplyType = callers is not null,
             KeepsOrder = message.KeepsOrder,
+            WindowSeconds = id is null ? null : (int?)message.DuplicateWindow?.TotalSeconds,
+            Hold = hold,
+            Deadline = message.Deadline,
+            OnFailure = message.OnFailure,
             Trace = message.Trace,
             TraceState = message.TraceState,
         });
@@ -63,42 +81,33 @@ internal sealed class MessageEncoder(int sender)
         string stamp = NextStamp(now, weight);
         if (dead.Header is not { } header)
         {
-            return new OutgoingMessage(path, stamp, dead.Value, weight);
+            return new OutgoingMessage(path, stamp, dead.Value, weight) { IsExempt = true };
         }
 
         header = header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null };
         ByteString value = StoredMessage.Encode(header with { IsSaved = false }, dead.Body);
         return new OutgoingMessage(path, stamp, value, weight)
         {
-            // The reminder of an entity is a command once it is due.
+            // In a shared inbox, a reminder is a command once it is due.
             Entity = header.Entity,
-            Hash = HashOf(header),
-            Reminder = header.IsDetached || path.IsEntities ? null : header.Reminder,
+            Reminder = header.IsDetached || header.Entity is not null ? null : header.Reminder,
+            IsExempt = true,
             DueAt = header.DueAt ?? default,
         };
     }
 
-    private static long? HashOf(MessageHeader header) => header.Entity is { } id ? EntityHash.Of(id) : null;
-
     private OutgoingMessage Encode(Envelope message, MessageHeader header)
     {
-        int bytes = message.Body.Length;
-        if (bytes > MaxBytes)
-        {
-            throw new JobException(
-                "AO-JOB-0302",
-                $"{message.Type} has {bytes} bytes. Allowed for a durable command or a reminder: up to {MaxBytes}. "
-                + "Store the data elsewhere, and send where it is.");
-        }
-
+        RequireSize(message);
+        int bytes = Math.Min(MaxBytes, message.Body.Length + (message.OnFailure?.Body.Length ?? 0));
         int weight = bytes <= 1024 ? 1 : InboxKeys.LargeWeights.First(large => bytes <= large * 1024);
         return new OutgoingMessage(
             message.To, NextStamp(header.StoredAt, weight), StoredMessage.Encode(header, message.Body), weight)
         {
             Id = header.Id,
             Entity = header.Entity,
-            Hash = HashOf(header),
             IsExempt = message.IsExempt,
+            NeedsNoRoom = message.NeedsNoRoom,
             IsCall = header.Callers is not null,
             Reminder = header.Reminder,
             DueAt = header.DueAt ?? default,

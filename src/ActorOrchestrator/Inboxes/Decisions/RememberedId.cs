@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Keys;
@@ -28,6 +29,10 @@ internal sealed record RememberedId(
     public const char Released = '!';
 
     private const int MaxRecheckSeconds = 3_600;
+
+    /// <summary>Null unless its sender may be retried.</summary>
+    [JsonPropertyName("h")]
+    public IdHold? Hold { get; init; }
 
     /// <param name="name">Unique, so that it replaces no other record.</param>
     public static RequestOp PutRecord(InboxKeys keys, string name, List<RememberedId> ids) => Op.Put(
@@ -63,11 +68,9 @@ internal sealed record RememberedId(
         // A record also lists the attempts that were refused, whose keys belong to other commands.
         var ifOwn = new TxnRequest { Compare = { Guard.Value(key).EqualTo(Entry) }, Success = { Op.Delete(key) } };
         List<RequestOp> deletions = [Op.Txn(ifOwn)];
-        string entryKey = InboxKeys.StampOf(Entry);
-        if (JobAddress.FromPath(Job).IsEntities)
+        if (keys.ReplyOf(Entry) is { } reply)
         {
-            entryKey = InboxKeys.WithoutGroup(Entry);
-            deletions.Add(Op.Delete(keys.Reply(InboxKeys.StampOf(Entry))));
+            deletions.Add(Op.Delete(reply));
         }
 
         return Op.Txn(new TxnRequest
@@ -75,7 +78,7 @@ internal sealed record RememberedId(
             Compare =
             {
                 Guard.IsAbsent(keys.Entry(Job, Entry)),
-                Guard.IsAbsent(keys.Entry(Job, InboxKeys.DeadLetterName(entryKey))),
+                Guard.IsAbsent(keys.Entry(Job, keys.DeadLetterOf(Entry))),
                 Guard.CreateRevision(KeyRange.Prefix($"{key}/")).EqualTo(0),
             },
             Success = { deletions },

@@ -10,7 +10,7 @@ internal sealed class SpaceEstimate
     private static readonly TimeSpan FullStoreAge = TimeSpan.FromSeconds(1);
 
     private long _weightLeft;
-    private long _entityCommandsLeft;
+    private long _statesLeft;
     private TimeSpan _checkedAt;
 
     /// <summary>Of the quota; 0 if it is not known.</summary>
@@ -19,7 +19,7 @@ internal sealed class SpaceEstimate
     public bool IsNearlyFull => Share >= StoreUsage.NearlyFullShare;
 
     public bool NeedsCheck(TimeSpan now) =>
-        _weightLeft <= 0 || _entityCommandsLeft < 0 || (IsNearlyFull && now - _checkedAt >= FullStoreAge);
+        _weightLeft <= 0 || _statesLeft < 0 || (IsNearlyFull && now - _checkedAt >= FullStoreAge);
 
     /// <param name="usage">Null if etcd has not told it.</param>
     public void OnChecked(StoreUsage? usage, TimeSpan now)
@@ -28,17 +28,18 @@ internal sealed class SpaceEstimate
         _checkedAt = now;
         _weightLeft = WeightBetweenChecks;
 
-        // The smallest command can make an entity write the largest state.
+        // The smallest command can make its receiver write the largest state.
         long freeBytes = usage is { QuotaBytes: > 0 } ? Math.Max(0, usage.QuotaBytes - usage.UsedBytes) : long.MaxValue;
-        _entityCommandsLeft = freeBytes / 2 / Limits.InputBytes;
+        _statesLeft = freeBytes / 2 / Limits.InputBytes;
     }
 
-    public void Spend(InboxDemand demand)
+    /// <param name="mayWriteState">Whether each command can make its receiver store a new state.</param>
+    public void Spend(int weight, bool mayWriteState)
     {
-        _weightLeft -= demand.Weight;
-        if (demand.Path.IsEntities)
+        _weightLeft -= weight;
+        if (mayWriteState)
         {
-            _entityCommandsLeft -= demand.Weight;
+            _statesLeft -= weight;
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
@@ -111,6 +112,13 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>As the sender gave it. A dead letter that is retried keeps its generated one here.</summary>
     public string? Id { get; init; }
 
+    /// <summary>The sender's <c>DuplicateWindow</c> for a receiver that remembers ids; null for the default.</summary>
+    public int? WindowSeconds { get; init; }
+
+    /// <summary>Of the retried work that has made a call. It also keeps the ids that the call's handler sends.
+    /// </summary>
+    public IdHold? Hold { get; init; }
+
     /// <summary>The id of the receiver, if that is an entity.</summary>
     public string? Entity { get; init; }
 
@@ -125,6 +133,12 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// letter, it is retried only by its key.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool KeepsOrder { get; init; }
+
+    /// <summary>From then on, the handler of an entity does not begin it.</summary>
+    public DateTimeOffset? Deadline { get; init; }
+
+    /// <summary>Sent if the command is given up. It then does not become a dead letter.</summary>
+    public FailureNotice? OnFailure { get; init; }
 
     public string? Reminder { get; init; }
 

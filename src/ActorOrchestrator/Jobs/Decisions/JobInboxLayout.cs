@@ -13,6 +13,8 @@ internal sealed class JobInboxLayout(JobKeys keys) : IInboxLayout
 
     public EtcdKey ReceiverKey(JobAddress address) => keys.Specs.At(address).Key;
 
+    public EtcdKey ClaimKey(JobAddress address) => keys.Claims.At(address).Key;
+
     public bool IsBeingDeleted(KeyState receiver) =>
         receiver.Read(keys.Specs.Form) is Lookup<JobSpec>.Found { Value.Deleted: true };
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
 
@@ -68,6 +69,21 @@ internal sealed class JobKeys
         path.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash
             ? (path[..slash], path[(slash + 1)..])
             : (path, "");
+
+    /// <summary>The offers that can be read, by the leases of their sessions.</summary>
+    public Dictionary<long, Offer> OffersIn(RangeResponse stored)
+    {
+        Dictionary<long, Offer> offers = [];
+        foreach (KeyValue offer in stored.Kvs)
+        {
+            if (KeyState.Of(offer).Read(Offers.Form) is Lookup<Offer>.Found found)
+            {
+                offers[offer.Lease] = found.Value;
+            }
+        }
+
+        return offers;
+    }
 
     /// <summary>Where a job is assigned to a member, or waits if there is none.</summary>
     public SingleKey<Assignment> Assignment(string? member, string path) =>

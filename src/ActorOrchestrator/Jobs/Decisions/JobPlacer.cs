@@ -55,7 +55,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         (_isLoaded, _wasDeploying) = (true, isDeploying);
         bool isSettled = context.Elapsed >= _settledAt && !_offers.Values.Any(one => one.Offer.Draining);
         List<PatchGroup> groups = [];
-        foreach (string kind in _due.Union(isSettled ? _uneven : [], StringComparer.Ordinal).ToList())
+        foreach (string kind in _due.Union(_uneven.Where(_ => isSettled), StringComparer.Ordinal).ToList())
         {
             groups.AddRange(Plan(kind, isSettled && _uneven.Contains(kind), context.Now));
         }

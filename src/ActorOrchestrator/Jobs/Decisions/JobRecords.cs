@@ -85,6 +85,11 @@ internal sealed record KindOffer(int Capacity, string[] Labels)
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public Fitness Fitness { get; init; }
+
+    /// <summary>Whether its receivers remember the ids that they have handled. Those of release 0.5.0 rely on the keys
+    /// that senders store.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RemembersIds { get; init; }
 }
 
 /// <summary>Whether a member can run the jobs of a kind, by its own experience. The numbers are stored.</summary>

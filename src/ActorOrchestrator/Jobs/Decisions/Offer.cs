@@ -18,4 +18,14 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
 
     /// <summary>Without it, members of release 0.5.0 keep all their claims under one lease.</summary>
     public bool ReadsClaimSession { get; } = true;
+
+    /// <summary>Where it takes direct calls from other processes; null if it takes none.</summary>
+    public string? CallAddress { get; init; }
+
+    /// <returns>False too if no member offers the kind, because any release may come next.</returns>
+    public static bool AllRememberIds(IEnumerable<Offer> offers, string kind)
+    {
+        KindOffer[] hosts = [.. offers.Select(offer => offer.Kinds.GetValueOrDefault(kind)).OfType<KindOffer>()];
+        return hosts.Length > 0 && Array.TrueForAll(hosts, host => host.RemembersIds);
+    }
 }

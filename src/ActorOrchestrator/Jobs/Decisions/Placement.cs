@@ -29,7 +29,7 @@ internal sealed class Placement
 
     // These have a member, but fail there or are pinned to another.
     private readonly JobGroups _misplaced = new();
-    private Dictionary<string, Seat> _seats = [];
+    private Dictionary<string, Seat> _seats = [with(StringComparer.Ordinal)];
     private List<Move> _moves = [];
 
     /// <summary>A more specific reason why a job fits nowhere; null if there is none.</summary>

@@ -25,6 +25,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     private ClaimLeases.Lease? _lease;
     private ClaimHealth? _health;
     private JobInbox? _inbox;
+    private SubmittedCommit? _submitted;
     private long _answeredAt;
     private long _readAt;
     private JobStep _lastRequest;
@@ -46,6 +47,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     public required KindFitness Fitness { get; init; }
 
     public required ProbationSchedule Probations { get; init; }
+
+    public JobHost Host => _host;
 
     public JobAddress Address => _activation.Address;
 
@@ -92,6 +95,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     // A save must not overtake an earlier one that waits with its changes.
     private bool HasPlainSave => Saves is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
 
+    private FencedCommit? PendingCommit => _submitted?.Commit ?? _inbox?.Commit?.Fenced;
+
     private Claim? WantedClaim => _health?.Annotate(_claim!);
 
     private bool IsWanted =>
@@ -110,8 +115,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         HasFinished = _activation.HasFinished || Failures.FinalFailure is not null,
         HasWrites = HasPlainSave || _reporter.HasChanged || (_health is not null && WantedClaim != _claim),
         NeedsInboxRead = _inbox is { NeedsRead: true },
-        HasCommit = State.HasClaim() && (_inbox?.Commit is not null || Saves is { HasChanges: true }),
-        IsCommitReady = _inbox?.Commit is { IsReady: true },
+        HasCommit = State.HasClaim() && (PendingCommit is not null || Saves is { HasChanges: true }),
+        IsCommitReady = PendingCommit is { IsReady: true },
         LastRequest = _lastRequest,
         IsBackingOff = Failures.IsBackingOff,
         HasMessages = _activation.IsIdle && !_activation.Mailbox.IsEmpty,
@@ -136,6 +141,13 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         {
             Refresh();
         }
+    }
+
+    /// <inheritdoc cref="LoopJob.Commit" path="/param[@name='then']"/>
+    public void Submit(FencedCommit commit, Action<JobException?> then)
+    {
+        (_submitted ??= new SubmittedCommit()).Begin(commit, then);
+        NotifyChanged();
     }
 
     public void OnEntryCreated(StoredMessage entry, long revision)
@@ -188,13 +200,14 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     /// <returns>What is left to do.</returns>
     public JobStep Advance()
     {
+        _submitted?.SettleIfRefused();
         JobFacts facts = Facts;
         if (JobPlan.MustStop(facts))
         {
             _activation.Stop(_activation.Kind.Options.StopTimeout);
         }
 
-        if (State.HasClaim() && (_inbox is not null || facts.HasCommit))
+        if (State.HasClaim() && (_inbox is not null || Saves is { HasChanges: true }))
         {
             JobInbox.Advance();
             facts = Facts;
@@ -232,7 +245,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     /// <summary>Whether the transaction of a step can share a request with those of a batch.</summary>
     public bool Fits(JobStep step, TxnBatch batch) => step switch
     {
-        JobStep.Commit => _inbox!.Commit!.Fits(batch),
+        JobStep.Commit => _submitted?.Commit?.Fits(batch) ?? _inbox!.Commit!.Fits(batch),
         JobStep.Purge => batch.MayPurge(Address),
         _ => true,
     };
@@ -246,6 +259,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
             JobStep.Reload => Read(),
             JobStep.TakeBacklog => (Txns.TakeBacklog(Address, Token, _stored!.BacklogKey!.Key), OnBacklogTaken),
             JobStep.ReadInbox or JobStep.Save => SaveAndReadInbox(batch),
+            JobStep.Commit when _submitted?.Commit is { } commit => CommitSubmitted(commit, batch),
             JobStep.Commit => Commit(batch),
             JobStep.Finish => (Txns.Finish(Address, Token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
             JobStep.Purge => Purge(batch),
@@ -263,7 +277,11 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         });
     }
 
-    public void Dispose() => _inbox?.Dispose();
+    public void Dispose()
+    {
+        _inbox?.Dispose();
+        _submitted?.Abandon();
+    }
 
     (ByteString Value, ByteString? Checkpoint) IActivationOwner.Load() => (_stored!.Spec!.Value, _stored.Checkpoint);
 
@@ -300,6 +318,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
 
         _health?.End();
         _inbox?.Dispose();
+        _submitted?.Abandon();
         Token = 0;
         _health = null;
         _inbox = null;
@@ -443,6 +462,19 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
             }
 
             _stored = _stored with { BacklogKey = null };
+        }
+    }
+
+    private (TxnRequest, TxnBatch.Answered) CommitSubmitted(FencedCommit commit, TxnBatch batch)
+    {
+        return (commit.Build(batch, _answeredAt), OnCommitted);
+
+        void OnCommitted(TxnResponse? response, long revision)
+        {
+            if (!_submitted!.OnAnswered(commit, response))
+            {
+                Lose();
+            }
         }
     }
 

@@ -284,6 +284,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             kind => new KindOffer(kind.Options.Capacity, [.. kind.Options.Labels])
             {
                 NoBalancing = !kind.Options.Balance,
+                RemembersIds = kind.SharedInbox is not null,
                 Fitness = _fitness.GetValueOrDefault(kind.Name)?.Fitness ?? Fitness.Fit,
             },
             StringComparer.Ordinal);
@@ -291,6 +292,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         {
             IsCandidate = host.IsCandidate,
             Build = options.Advanced.BuildId,
+            CallAddress = host.Setting.Entities.Remote?.Address,
             RemovedSchedules = options.RemovedSchedules.Count > 0 ? [.. options.RemovedSchedules] : null,
         };
     }

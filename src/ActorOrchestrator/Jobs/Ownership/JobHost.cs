@@ -20,7 +20,10 @@ internal sealed class JobHost : LoopContext
         Contended = new ContendedClaims(this);
         ClaimLeases = new ClaimLeases(this);
         Alarms = new InboxAlarms(this);
-        Inboxes = new InboxContext(this, new EtcdCommitStore(setting.Etcd), new JobInboxLayout(Keys), Alarms);
+        Inboxes = new InboxContext(this, new EtcdCommitStore(setting.Etcd), new JobInboxLayout(Keys), Alarms)
+        {
+            OtherDestinations = [setting.Entities.DestinationOfSaves],
+        };
     }
 
     public JobKeys Keys { get; }
@@ -39,6 +42,13 @@ internal sealed class JobHost : LoopContext
 
     public InboxContext Inboxes { get; }
 
+    /// <summary>Those of all members, as far as they are known. Thread-safe.</summary>
+    public IReadOnlyCollection<Offer> Offers
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = [];
+
     /// <summary>Null while jobs may not run.</summary>
     public SessionStarted? Session { get; set; }
 
@@ -46,6 +56,9 @@ internal sealed class JobHost : LoopContext
     public long Lease => Session?.Session.LeaseId ?? 0;
 
     public bool IsDraining => Activations.IsDraining;
+
+    /// <summary>How many loops the next request waits for; see <see cref="LoopJob.Commit"/>.</summary>
+    public int AwaitedLoops { get; set; }
 
     /// <summary>Whether this process takes part in the election.</summary>
     public bool IsCandidate { get; set; }

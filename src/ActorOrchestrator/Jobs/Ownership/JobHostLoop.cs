@@ -156,7 +156,7 @@ internal sealed class JobHostLoop : Loop
         }
 
         _router.Flush();
-        if (_writer is { IsBusy: false })
+        if (_writer is { IsBusy: false } && _host.AwaitedLoops == 0)
         {
             var batch = new TxnBatch();
             _receiver.Fill(batch);

@@ -36,6 +36,7 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
     {
         _unfollow?.Invoke();
         _offers.Clear();
+        host.Offers = [];
         _isLoaded = false;
         bool isFollowed = host.Session is not null && host.Setting.Options.RunsJobs;
         _unfollow = isFollowed ? host.Follow("offers", host.Keys.OffersPrefix, OnOffers) : null;
@@ -71,6 +72,7 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
         }
 
         _isLoaded = true;
+        host.Offers = [.. _offers.Values.Select(member => member.Offer)];
         Decide();
         onChanged();
     }

@@ -9,13 +9,15 @@ namespace ActorOrchestrator.Jobs.Ownership;
 internal sealed class QuotaClient(JobHost host)
 {
     private const string Subject = "quota";
-    private const long MiB = 1024 * 1024;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private readonly StoreQuota _quota =
         new(new EtcdCommitStore(host.Setting.Etcd), host.Keys.Inbox.Quota,
             host.Setting.Options.Advanced.AssumedQuotaBytes);
+
+    private readonly StoreContents _contents =
+        new(new EtcdCommitStore(host.Setting.Etcd), host.Keys.Inbox.Root, host.Setting.Time);
 
     private TimeSpan _notBefore = TimeSpan.MinValue;
 
@@ -36,10 +38,12 @@ internal sealed class QuotaClient(JobHost host)
     private async Task CheckAsync()
     {
         StoreUsage? usage = null;
+        string contents = "";
         try
         {
             StatusResponse status = await new EtcdCommitStore(host.Setting.Etcd).StatusAsync().ConfigureAwait(false);
             usage = await _quota.UsageOfAsync(status).ConfigureAwait(false);
+            contents = usage.IsNearlyFull ? await _contents.DescribeAsync(usage).ConfigureAwait(false) : "";
         }
         catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
         {
@@ -50,7 +54,7 @@ internal sealed class QuotaClient(JobHost host)
             // What keeps etcd from answering shows in the writes. What was known last stands.
         }
 
-        host.Later(() => OnUsage(usage));
+        host.Later(() => OnUsage(usage, contents));
     }
 
     // Some releases of etcd 3.5 and 3.6 tell their status only to root, and their metrics may be on another port.
@@ -63,7 +67,7 @@ internal sealed class QuotaClient(JobHost host)
             + "latest patch release, or monitor its own metrics.");
     }
 
-    private void OnUsage(StoreUsage? usage)
+    private void OnUsage(StoreUsage? usage, string contents)
     {
         if (usage is null)
         {
@@ -76,11 +80,7 @@ internal sealed class QuotaClient(JobHost host)
             return;
         }
 
-        host.Trouble(
-            "AO-JOB-0314", Subject,
-            $"etcd uses {usage.UsedBytes / MiB} MiB of {(usage.IsAssumed ? "an assumed" : "its")} quota of "
-            + $"{usage.QuotaBytes / MiB} MiB. Checkpoints and messages stay in its history until it is compacted: "
-            + "start etcd with --auto-compaction-retention=5m, or set CompactionInterval, which needs the role root.");
+        host.Trouble("AO-JOB-0314", Subject, $"{usage.Describe()}. {contents}");
         host.After($"#{Subject}", Interval, Check);
     }
 }

@@ -21,12 +21,14 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         () => JsonShape.Of(CheckedOptions.Of(role).GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
         LazyThreadSafetyMode.PublicationOnly);
 
+    public JsonVersions Versions => field ??= CheckedVersions();
+
     /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
     public static string? FindFault()
     {
         try
         {
-            JsonTypeInfo contract = CheckedOptions.Plain.GetTypeInfo(typeof(T));
+            JsonTypeInfo contract = CheckedOptions.Plain.GetTypeInfo<T>();
             if (contract.Kind is not JsonTypeInfoKind.Object)
             {
                 return null;
@@ -59,14 +61,19 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         }
     }
 
-    public void Write(T value, IBufferWriter<byte> to)
+    public void Write(T value, IBufferWriter<byte> to) => to.Write(Write(value, out _));
+
+    /// <param name="copy">What was read back. It shares nothing with the value.</param>
+    public byte[] Write(T value, out T copy)
     {
         byte[] written;
         JsonLoss? loss;
+        JsonVersions versions = Versions;
         try
         {
-            written = JsonSerializer.SerializeToUtf8Bytes(value, _options);
-            loss = FindLoss(value, _json.Read(written));
+            written = versions.ToStored(JsonSerializer.SerializeToUtf8Bytes(value, _options));
+            copy = _json.Read(Upgraded(written, strictBelow: versions.Current));
+            loss = FindLoss(value, copy);
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
@@ -76,27 +83,63 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
 
         if (loss is not null)
         {
-            throw Refusal(loss.ToString(), cause: null);
+            bool isDowngraded = versions.Written < versions.Current;
+            string first = isDowngraded ? "check that its upgrade reverses its downgrade, because " : "";
+            throw Refusal(first + loss, cause: null);
         }
 
-        to.Write(written);
+        return written;
     }
 
-    public T Read(ReadOnlySpan<byte> from) => JsonReadCheck.Find(from, _shape.Value, role) switch
+    public T Read(ReadOnlySpan<byte> from)
     {
-        null => _json.Read(from),
-        { IsUnknownMember: true } loss when role is JsonRole.Command => throw new UnknownMemberException($"{loss}"),
-        var loss => throw new FormatException($"{loss}"),
-    };
+        // Later programs write a later version. So what is unknown in an earlier one cannot be an addition of theirs.
+        ReadOnlySpan<byte> json = Upgraded(from, strictBelow: Versions.Written);
+        return JsonReadCheck.Find(json, _shape.Value, role) switch
+        {
+            null => _json.Read(json),
+            { IsUnknownMember: true } loss when role is JsonRole.Command => throw new UnknownMemberException($"{loss}"),
+            var loss => throw new FormatException($"{loss}"),
+        };
+    }
 
     /// <summary>Reads a value as if no member had been renamed.</summary>
-    public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(from);
+    public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(Versions.ToCurrent(from, out _));
 
-    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written) =>
-        _json.KeepUnknown(stored, written, _shape.Value, listsCarried: true);
+    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written)
+    {
+        if (Versions.Current == 1)
+        {
+            return _json.KeepUnknown(stored, written, _shape.Value, listsCarried: true);
+        }
+
+        ReadOnlySpan<byte> own = Versions.ToCurrent(written, out _);
+        ReadOnlySpan<byte> merged =
+            _json.KeepUnknown(Versions.ToCurrent(stored, out _), own, _shape.Value, listsCarried: true);
+        return merged == own ? written : Versions.ToStored(merged.ToArray());
+    }
 
     private static JobException Refusal(string why, Exception? cause) => new(
         "AO-JOB-0303", $"{TypeNames.Of(typeof(T))} does not survive as JSON: {why} Or pass a codec.", cause: cause);
+
+    private JsonVersions CheckedVersions() =>
+        role is not JsonRole.Report && JsonVersions.FindNested(_shape.Value) is { } nested
+            ? throw Refusal(
+                $"it contains {TypeNames.Of(nested)}, whose upgrades run only if that is stored by itself. Move them "
+                    + "to the outer type.",
+                cause: null)
+            : JsonVersions.Of(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T));
+
+    // A member that an upgrade has left behind would be carried along forever, with its outdated data.
+    private ReadOnlySpan<byte> Upgraded(ReadOnlySpan<byte> stored, int strictBelow)
+    {
+        ReadOnlySpan<byte> json = Versions.ToCurrent(stored, out int version);
+        return version < strictBelow && role is JsonRole.Stored
+            && JsonReadCheck.Find(json, _shape.Value, JsonRole.Command) is { IsUnknownMember: true } left
+            ? throw new FormatException(
+                $"An upgrade must remove the members that it replaces. After those from version {version}, {left}")
+            : json;
+    }
 
     private JsonLoss? FindLoss(T value, T again)
     {

@@ -44,7 +44,8 @@ internal struct JsonReadCheck(JsonRole role)
     /// <summary>The names of the stored members whose data does not reach the object.</summary>
     private static IEnumerable<string> FindUnread(JsonElement json, JsonShape shape, string? discriminator)
     {
-        HashSet<string?> explained = [discriminator, CarriedMembers.Name, .. NamesIn(json, CarriedMembers.Name)];
+        HashSet<string?> explained =
+            [with(StringComparer.Ordinal), discriminator, CarriedMembers.Name, .. NamesIn(json, CarriedMembers.Name)];
         JsonElement? computed = null;
         foreach (JsonProperty stored in json.EnumerateObject().Where(stored => !explained.Contains(stored.Name)))
         {

@@ -117,8 +117,8 @@ internal sealed class UnknownMembers(bool listsCarried)
     {
         // An unknown member follows the member that it followed, so the version that knows it writes the same bytes.
         bool isDictionary = shape.Kind is JsonTypeInfoKind.Dictionary;
-        HashSet<string> names = [.. written.EnumerateObject().Select(one => one.Name)];
-        Dictionary<string, JsonElement> before = [];
+        HashSet<string> names = [with(StringComparer.Ordinal), .. written.EnumerateObject().Select(one => one.Name)];
+        Dictionary<string, JsonElement> before = [with(StringComparer.Ordinal)];
         List<(string? After, JsonProperty Member)> kept = [];
         string? last = null;
         foreach (JsonProperty one in stored.EnumerateObject())

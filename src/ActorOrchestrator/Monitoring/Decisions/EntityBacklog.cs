@@ -7,6 +7,9 @@ namespace ActorOrchestrator.Monitoring;
 /// <param name="Jobs">The states of its partitions.</param>
 internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Jobs)
 {
+    // With the delays of the report and of the leader, a slow handler is visible within a minute.
+    private static readonly TimeSpan LongWait = TimeSpan.FromSeconds(40);
+
     public PartitionReport[] Reports { get; init; } = [];
 
     public long DeadLetters { get; init; }
@@ -30,8 +33,10 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
     /// <summary>At most one alert for each code. Their subject is the kind, so they last while the examples change.
     /// </summary>
     public IEnumerable<Alert> AlertsAt(DateTimeOffset now, InboxLimits limits) =>
-        new[] { OfDeadLetters(), OfFailure(now), OfMissingHost() ?? OfDelay(now), OfInbox(), OfBacklog(limits) }
-            .OfType<Alert>();
+        new[]
+        {
+            OfDeadLetters(), OfFailure(now), OfMissingHost() ?? OfDelay(now), OfInbox(), OfBacklog(limits), OfStates(),
+        }.OfType<Alert>();
 
     private int JobsIn(JobState state) => Jobs.Where(tally => tally.State == state).Sum(tally => tally.Count);
 
@@ -74,13 +79,16 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
 
     private Alert? OfDelay(DateTimeOffset now)
     {
-        if (Late.FirstOrDefault(one => one.Error is null && now - one.Since >= InboxAlerts.LongWait) is not { } worst)
+        if (Late.FirstOrDefault(one => one.Error is null && now - one.Since >= LongWait) is not { } worst)
         {
             return null;
         }
 
-        string minutes = ListText.CountOf((long)InboxAlerts.LongWait.TotalMinutes, "minute");
-        string text = $"A command or reminder for {worst.Id} has waited for over {minutes}. Run `ao inbox list`.";
+        string wait = ListText.CountOf((long)LongWait.TotalSeconds, "second");
+        string text = now - worst.RunningSince >= LongWait / 2
+            ? $"A handler of {worst.Id} is slow or hangs, and its command has waited for over {wait}. Run `ao entity "
+                + "show`, or set DeliveryTimeout."
+            : $"A command or reminder for {worst.Id} has waited for over {wait}. Run `ao inbox list`.";
         return AlertOf(Severity.Warning, InboxAlerts.LateCode, text) with { Since = worst.Since };
     }
 
@@ -95,6 +103,13 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
             + "(InboxLimit). At the limit, its new commands are refused. Run `ao inbox show`, or raise the limit.";
         return AlertOf(Severity.Warning, InboxLimits.InboxCode, text);
     }
+
+    private Alert? OfStates() => Reports.SelectMany(report => report.LargeStates ?? []).FirstOrDefault() is { } first
+        ? AlertOf(
+            Severity.Warning, "AO-JOB-0338",
+            $"The state of {first} has over four fifths of the 256 KiB that are allowed. A command that exceeds them "
+            + "fails. Keep growing data elsewhere, or divide it among entities.")
+        : null;
 
     private Alert? OfBacklog(InboxLimits limits)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Entities.Projections;
 
 namespace ActorOrchestrator.Monitoring;
 
@@ -24,6 +25,10 @@ internal sealed record JobSummary(
     [JsonIgnore]
     public IReadOnlyList<ScheduleStatus>? Schedules { get; init; }
 
+    /// <inheritdoc cref="Schedules"/>
+    [JsonIgnore]
+    public IReadOnlyList<ProjectionLag>? Projections { get; init; }
+
     /// <inheritdoc cref="JobIndex.InboxWeight"/>
     public long InboxWeight { get; init; }
 
@@ -37,6 +42,7 @@ internal sealed record JobSummary(
         Jobs = Jobs,
         Inboxes = [.. Inboxes.Select(tally => tally.At(now))],
         Schedules = [.. Schedules ?? []],
+        ProjectionLags = [.. Projections?.Select(one => (one.Name, one.At(now))) ?? []],
     };
 }
 

@@ -10,8 +10,6 @@ internal static class StoreAlerts
     public const string UncompactedCode = "AO-TRE-2713";
     public const string ClientCertificate = "client certificate";
 
-    private const double MiB = 1 << 20;
-
     // Tools that renew certificates by themselves usually do so 30 days ahead.
     private static readonly TimeSpan CertificateNotice = TimeSpan.FromDays(14);
 
@@ -28,7 +26,10 @@ internal static class StoreAlerts
             select new Alert(Severity.Warning, Area.Store, endpoint.Endpoint, $"Not responding: {endpoint.Failure}");
         bool isFull = errors.Any(alert => alert.Code is FullCode);
         IEnumerable<Alert> quota = isFull ? [] : OfQuota(store, now);
-        return [.. silent, .. errors, .. quota, .. OfCertificates(store, now), .. OfLearners(store.Members)];
+        IEnumerable<Alert> explained = errors.Select(alert => alert.Code is FullCode && store.Contents is not null
+            ? alert with { Text = $"{alert.Text} {store.Contents}" }
+            : alert);
+        return [.. silent, .. explained, .. quota, .. OfCertificates(store, now), .. OfLearners(store.Members)];
     }
 
     public static Alert Unreadable(string code, string text) =>
@@ -70,14 +71,12 @@ internal static class StoreAlerts
             yield break;
         }
 
-        string quota = FormattableString.Invariant(
-            $"{(usage.IsAssumed ? "an assumed" : "its")} quota of {usage.QuotaBytes / MiB:0.#} MiB");
         string forecast =
             store.FullAt is { } at ? $" At the current rate it will be full {TimeLeft.Until(at, now)}." : "";
         yield return new Alert(
             Severity.Warning, Area.Store, "etcd",
-            FormattableString.Invariant($"etcd uses {(int)(usage.Share * 100)}% of {quota}.{forecast} ")
-            + "Run `ao store reclaim --cluster`, delete keys, or raise the quota.")
+            $"{usage.Describe()}.{forecast} "
+                + (store.Contents ?? "Run `ao store reclaim --cluster`, delete keys, or raise the quota."))
         {
             Code = NearlyFullCode,
             Deadline = store.FullAt,

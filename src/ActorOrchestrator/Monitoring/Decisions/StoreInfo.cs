@@ -13,6 +13,9 @@ internal sealed record StoreInfo(ImmutableArray<StoreMember> Members, ImmutableA
     /// <summary>Whether it was seen to grow without being compacted.</summary>
     internal bool IsUncompacted { get; init; }
 
+    /// <summary>What fills it, and what helps; null unless it is nearly full and that was counted.</summary>
+    internal string? Contents { get; init; }
+
     /// <summary>Of the member that is closest to its quota; null if none has answered.</summary>
     internal StoreUsage? Usage => Endpoints.Select(one => one.Space?.Usage).MaxBy(usage => usage?.Share);
 }

@@ -59,8 +59,9 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0314",
             "etcd is nearly full.",
-            "Each checkpoint and each message stays in its history until that is compacted.",
-            "Start etcd with --auto-compaction-retention=5m. To free space now, run ao store reclaim."),
+            "The message says what fills it: ids, states, waiting commands, or history that is not compacted yet.",
+            "For history, run ao store reclaim, and start etcd with --auto-compaction-retention=5m. For ids, "
+                + "shorten DuplicateWindow. Otherwise delete data, or raise the quota."),
         new(
             "AO-JOB-0315",
             "A job is quarantined because it crashes its process.",
@@ -112,6 +113,25 @@ internal static class JobCatalogue
             "A Status.Failure is the actor's answer, and JobException.ExceptionType has its type. Otherwise fix the "
                 + "reply; the actor may have acted on the message."),
         new(
+            "AO-JOB-0324",
+            "A call to an entity was applied before, and its reply has expired.",
+            "It repeats an id after more than 10 minutes. By default, only the id is remembered for 24 hours.",
+            "Treat the call as applied, and read the entity's state if you need the result. To keep replies for as "
+                + "long as ids, set DuplicateWindow."),
+        new(
+            "AO-JOB-0325",
+            "The owner of entities does not answer direct calls.",
+            "Its address cannot be reached from this process, or the two have different cluster secrets. Calls still "
+                + "work, but are stored first, which is slower.",
+            "Pass a reachable host and an open port to UseDirectCalls in the owner, and give all processes the same "
+                + "secret. Restart them after the secret was replaced."),
+        new(
+            "AO-JOB-0326",
+            "A command to an entity was given up.",
+            "Its deadline has passed, its entity was erased, or it has failed for good and its sender has asked to be "
+                + "told. Its handler has committed nothing, and does not run again.",
+            "If this happens often, find out with `ao entity show` what holds up the entity, or allow more time."),
+        new(
             "AO-JOB-0330",
             "There is no room for a durable command or a reminder.",
             "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
@@ -134,7 +154,8 @@ internal static class JobCatalogue
             "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
         new(
             "AO-JOB-0333",
-            "A durable command has waited, or a reminder has been due, for over five minutes.",
+            "A durable command has waited, or a reminder has been due, for over five minutes; for an entity, "
+                + "40 seconds.",
             "Its job does not run or is too slow, or a handler hangs. Or the job never receives: it is a "
                 + "method that does not call ReceiveAsync.",
             "Look for a running delivery with ao inbox show, and for the job's state and process with ao job show."),
@@ -163,6 +184,16 @@ internal static class JobCatalogue
             "One run enqueues that many, or full inboxes refuse the commands of earlier runs. At the limit, a run "
                 + "that enqueues more fails.",
             "Find a job that refuses commands with ao schedule show, or divide the work among several schedules."),
+        new(
+            "AO-JOB-0338",
+            "The state of an entity has four fifths of the 256 KiB that are allowed.",
+            "It grows with its commands. At the limit, a call fails, and an enqueued command becomes a dead letter.",
+            "Remove what is no longer needed, divide the state among entities, or keep a part in a database."),
+        new(
+            "AO-JOB-0339",
+            "A projection is more than a minute behind its entities.",
+            "It is slow, fails, is paused, runs on no process, or is applying all states again.",
+            "Run `ao job show NAME/NAME`. If it was removed from the program, run `ao job delete NAME/NAME`."),
         new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",

@@ -84,17 +84,18 @@ public sealed class ConfigFilesTests : IDisposable
     [Theory]
     [InlineData("secret.key", true)]
     [InlineData("", false)]
-    public void A_password_is_encrypted_before_it_is_sent_or_there_is_a_warning(string key, bool isEncrypted)
+    public void A_password_is_encrypted_before_it_is_sent_or_it_is_refused(string key, bool isEncrypted)
     {
         Write("secret.key", new string('a', 64));
-        Write("db.yaml", "source-id: db\nfrom: { host: db, user: u, password-env: PW }\n");
+        Write("db.yaml", "source-id: db\nfrom: { host: db, tls: off, user: u, password-env: PW }\n");
         (_ao["PW"], _ao["AO_SECRET_KEY_FILE"]) = ("hunter2", key);
 
         string output = $"{_ao.Run("source", "add", "db.yaml", "-o", "json")}";
 
-        Secret sent = Assert.IsType<MigrationCommand.AddSource>(Assert.Single(_asked)).Config.From.Server!.Password!;
-        Assert.Equal(isEncrypted, sent.Text is not "hunter2");
-        Assert.Equal(isEncrypted, !output.Contains("AO-CFG-4134", StringComparison.Ordinal));
+        Assert.Equal(isEncrypted ? 1 : 0, _asked.Count);
+        Assert.All(_asked, sent =>
+            Assert.NotNull(((MigrationCommand.AddSource)sent).Config.From.Server!.Password!.KeyId));
+        Assert.Equal(isEncrypted, !output.Contains("ao secret create", StringComparison.Ordinal));
         Assert.DoesNotContain("hunter2", output, StringComparison.Ordinal);
     }
 
@@ -108,7 +109,7 @@ public sealed class ConfigFilesTests : IDisposable
 
         AoOnModel.Result result = _ao.Run("source", "add", "db.yaml", "--secret-key-file", key);
 
-        Assert.Contains("AO-CFG-4132", result.Error, StringComparison.Ordinal);
+        Assert.Contains("AO-SRV-7209", result.Error, StringComparison.Ordinal);
         Assert.Empty(_asked);
     }
 

@@ -13,7 +13,8 @@ internal sealed class EmbeddedNode : IAsyncDisposable
     private EmbeddedNode(EmbeddedEtcd etcd, NodeHost host)
     {
         (_etcd, _host) = (etcd, host);
-        _http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri(host.Address) };
+        _http = SecretFile.SignedInClient();
+        _http.BaseAddress = new Uri(host.Address);
     }
 
     /// <summary>Starts it, and waits until it leads and has read its keys.</summary>

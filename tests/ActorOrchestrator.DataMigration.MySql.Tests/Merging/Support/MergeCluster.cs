@@ -15,6 +15,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 /// source reads the binlog by itself.</summary>
 internal sealed partial class MergeCluster : IAsyncDisposable
 {
+    private static readonly MigrationOptions WithKey = new() { SecretKey = SecretKey.Parse(new string('1', 64)) };
+
     private static int s_clusters;
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-merge-");
@@ -28,7 +30,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
     {
         (Servers, _sourceOf) = (servers, sourceOf);
         _hosts = new TestHosts(Configure);
-        Client = new MigrationClient(_hosts.Etcd);
+        Client = new MigrationClient(_hosts.Etcd, WithKey);
     }
 
     public SourceServers Servers { get; }
@@ -235,7 +237,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
         services.AddActorOrchestrator("migration", options =>
         {
             options.DrainTimeout = TimeSpan.FromMilliseconds(200); // A killed host cannot drain.
-            options.UseEtcd(_hosts.Etcd).AddMigrationMaster().AddMigrationWorker(worker.WithMySql());
+            options.UseEtcd(_hosts.Etcd).AddMigrationMaster(WithKey).AddMigrationWorker(worker.WithMySql(), WithKey);
         });
     }
 

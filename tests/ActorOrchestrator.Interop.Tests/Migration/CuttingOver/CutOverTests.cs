@@ -124,7 +124,8 @@ public sealed class CutOverTests : IAsyncLifetime
 
     private async Task ShownElsewhereAsync()
     {
-        using var http = new HttpClient { BaseAddress = new Uri(_node.Member.Address) };
+        using HttpClient http = SecretFile.SignedInClient();
+        http.BaseAddress = new Uri(_node.Member.Address);
         Assert.Matches(
             @"actororchestrator_dm_verify_differing\{.*task=""shop"".*\} 1",
             await http.GetStringAsync(new Uri("metrics", UriKind.Relative)));

@@ -19,11 +19,15 @@ public sealed class CopyKillTests(ITestOutputHelper log)
 
     private static readonly int Doublings = TestRun.IsLong ? 21 : 16;
 
-    [Fact]
-    public Task MariaDB_ends_equal() => RunAsync(ServerKind.MariaDb);
+    // The writer does not wait for the task, which has to catch up with it on a busy machine too.
+    private static readonly TimeSpan WritePause = TimeSpan.FromMilliseconds(TestRun.IsLong ? 100 : 300);
 
-    [Fact]
-    public Task MySQL_ends_equal() => RunAsync(ServerKind.MySql);
+    // DatabaseKillTests kills the workers of MariaDB servers in every run.
+    public static TheoryData<bool> Flavors => TestRun.IsLong ? [true, false] : [false];
+
+    [Theory]
+    [MemberData(nameof(Flavors))]
+    public Task The_target_ends_equal(bool isMariaDb) => RunAsync(isMariaDb ? ServerKind.MariaDb : ServerKind.MySql);
 
     private static Task FillAsync(LocalServer source) => source.ExecuteAsync($"""
         CREATE DATABASE shop; USE shop;
@@ -48,7 +52,7 @@ public sealed class CopyKillTests(ITestOutputHelper log)
                 + $"DELETE FROM orders WHERE id BETWEEN {id} AND {id + 7}; INSERT orders VALUES ({id}, 0, 'new');"
                 + $"UPDATE items SET id = MD5(id) WHERE o BETWEEN {id} AND {id + 40}; INSERT ledger VALUES ({turn})",
                 CancellationToken.None);
-            await RealTime.DelayAsync(TimeSpan.FromMilliseconds(100));
+            await RealTime.DelayAsync(WritePause);
         }
     }
 

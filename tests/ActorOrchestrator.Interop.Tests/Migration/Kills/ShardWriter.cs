@@ -9,6 +9,9 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 /// primary keys, swap unique values, and append to a table without a key.</summary>
 internal sealed class ShardWriter(LocalServer server, int number, int rows, int alters)
 {
+    // The writer does not wait for the tasks, which have to catch up with it on a busy machine too.
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(TestRun.IsLong ? 40 : 100);
+
     private readonly long _first = number * 1_000_000_000L;
     private volatile string _newColumn = "";
 
@@ -71,7 +74,7 @@ internal sealed class ShardWriter(LocalServer server, int number, int rows, int 
                     await using var command = new MySqlCommand(Transaction(random, next += 4), connection);
                     await command.ExecuteNonQueryAsync(CancellationToken.None);
                     Transactions++;
-                    await Task.Delay(TimeSpan.FromMilliseconds(40), RealTime.Clock, CancellationToken.None);
+                    await Task.Delay(Pause, RealTime.Clock, CancellationToken.None);
                 }
             }
             catch (Exception lost) when (lost is SocketException or IOException

@@ -18,13 +18,20 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         ? int.Parse(count, NumberStyles.None, CultureInfo.InvariantCulture)
         : Enum.GetValues<FaultKind>().Length;
 
-    [UnixFact]
-    public Task Jobs_keep_their_laws_and_run_again_after_each_fault() =>
-        Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: false));
+    /// <summary>Whether this test and <see cref="Durable.DurableFaultTests"/> both run on a plain etcd and on the
+    /// recommended one. By default each runs on one of the two.</summary>
+    internal static bool RunsOnBothEtcds =>
+        TestRun.IsLong || Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 };
 
     [UnixFact]
-    public Task Jobs_keep_their_laws_on_the_recommended_etcd() =>
-        Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: true));
+    public async Task Jobs_keep_their_laws_and_run_again_after_each_fault()
+    {
+        await Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: false));
+        if (RunsOnBothEtcds)
+        {
+            await Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: true));
+        }
+    }
 
     internal static string Counts<T>(IEnumerable<T> items)
         where T : notnull =>

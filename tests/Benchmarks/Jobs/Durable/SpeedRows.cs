@@ -25,7 +25,7 @@ internal sealed class SpeedRows
 
     public async IAsyncEnumerable<Figure> PeerAsync(string peer)
     {
-        using PostgreSqlProcess server = await PostgreSqlProcess.StartAsync();
+        using PostgreSqlProcess server = await PostgreSqlProcess.StartAsync(DiskStore.NewFolder());
         string folder = SourceTree.PathOf("Peers");
         _peersProgram ??= await BuildTools.BuildAsync(folder);
         string output = await BuildTools.RunAsync(folder, "dotnet", _peersProgram, peer, server.ConnectionString);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
 
 namespace Benchmarks.Jobs.Scale;
@@ -58,7 +59,7 @@ internal sealed class GrowthRows(ScaleSettings settings) : IAsyncDisposable
     {
         double before = await service.SentBytesAsync();
         long start = Stopwatch.GetTimestamp();
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using HttpClient http = SecretFile.SignedInClient();
         using var subscribe = new HttpRequestMessage(HttpMethod.Get, $"{service.Url}/ao/api/v1/cluster/events");
         subscribe.Headers.Accept.ParseAdd("text/event-stream");
         using HttpResponseMessage events = await http.SendAsync(subscribe, HttpCompletionOption.ResponseHeadersRead);

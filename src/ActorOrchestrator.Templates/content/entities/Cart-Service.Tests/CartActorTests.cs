@@ -17,10 +17,10 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
         await ExpectMsgAsync(1);
 
         await host.AdvanceCalendarAsync(TimeSpan.FromDays(29)); // This also passivates the cart.
-        Assert.Equal(2, await carts.CallAsync<int>("ann", new AddItem("milk")));
+        Assert.Equal(2, await carts["ann"].CallAsync(new AddItem("milk")));
 
         await host.AdvanceCalendarAsync(TimeSpan.FromDays(31));
-        Assert.Null(await carts.GetStateAsync("ann"));
+        Assert.Null(await carts["ann"].GetStateAsync());
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
     {
         await using TestHosts host = await TestHosts.StartOneAsync(
             Sys, o => o.AddEntities<CartActor, CartState>("carts").AddSchedule<CartReport>("report", "0 3 * * *"));
-        await host.Entities<CartState>().CallAsync("ann", new AddItem("tea"));
+        await host.Entities<CartState>()["ann"].CallAsync(new AddItem("tea"));
 
         await EventFilter.Info(contains: "Open carts: 1")
             .ExpectOneAsync(() => host.AdvanceCalendarAsync(TimeSpan.FromDays(1)));
@@ -41,11 +41,11 @@ public sealed class CartActorTests() : TestKit("akka.test.single-expect-default 
             .WithWebHostBuilder(web => web.ConfigureServices(prepare)).Services);
         await hosts.StartAsync("a", "b");
         IEntities<CartState> carts = hosts.Entities<CartState>();
-        await carts.CallAsync("ann", new AddItem("tea"), id: "1");
+        await carts["ann"].CallAsync(new AddItem("tea"), id: "1");
 
         await hosts.KillAsync(await hosts.WhereIsAsync("ann"));
 
-        Assert.Equal(2, await carts.CallAsync<int>("ann", new AddItem("milk"), id: "2"));
-        Assert.Equal(1, await carts.CallAsync<int>("ann", new AddItem("tea"), id: "1"));
+        Assert.Equal(2, await carts["ann"].CallAsync(new AddItem("milk"), id: "2"));
+        Assert.Equal(1, await carts["ann"].CallAsync(new AddItem("tea"), id: "1"));
     }
 }

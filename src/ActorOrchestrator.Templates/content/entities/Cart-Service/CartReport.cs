@@ -7,14 +7,7 @@ public sealed class CartReport(IEntities<CartState> carts, ILogger<CartReport> l
 {
     public async Task RunAsync(ScheduledRun run, CancellationToken cancel)
     {
-        long count = 0;
-        string? last = null;
-        while (await carts.ListPageAsync(limit: 1_000, after: last, cancel) is [_, ..] page)
-        {
-            count += page.Length;
-            last = page[^1];
-        }
-
+        int count = await carts.ReadAllAsync(cancel).CountAsync(cancel);
         log.LogInformation("Open carts: {Count}", count);
     }
 }

@@ -21,5 +21,5 @@ app.MapGet("/tenants", (IJobs<TenantInfo> jobs) => jobs.ListAsync());
 app.MapPut("/tenants/{id}", (string id, TenantInfo tenant, IJobs<TenantInfo> jobs) => jobs.PutAsync(id, tenant));
 app.MapPost("/tenants/{id}/orders", (string id, IJobs<TenantInfo> jobs) => jobs.AskAsync<long>(id, new PlaceOrder()));
 app.MapGet("/singleton", (IRequiredActor<SetupActor> setup) => setup.ActorRef.Ask<string>("who"));
-app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
+app.MapActorOrchestratorWeb("/ao"); // The dashboard. It is read-only, and needs a token outside Development.
 app.Run();

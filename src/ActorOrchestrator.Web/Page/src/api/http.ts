@@ -6,6 +6,26 @@ const readTimeout = 15_000
 /** Whether the server asks for the cluster's token. */
 export const needsToken = signal(false)
 
+let wasSignedIn = false
+
+/** Keeps a token for this tab. */
+export const signIn = (token: string) => sessionStorage.setItem('ao-token', token.replace(/[^!-~]/g, ''))
+
+/** Takes the token of a sign-in link. A fragment reaches no server or log, and it leaves the history at once. */
+export function takeTokenOfLink() {
+  const token = /^#token=(.+)$/.exec(location.hash)?.[1]
+  if (!token) return
+  signIn(token)
+  history.replaceState(null, '', location.pathname + location.search)
+}
+
+/** Notes whether the server has let this tab read the cluster. */
+function noteAccess(isSignedIn: boolean) {
+  // Every component keeps what it has loaded. Only a reload drops all of that, and it also leads to a host's login.
+  if (wasSignedIn && !isSignedIn) location.reload()
+  wasSignedIn = isSignedIn
+}
+
 /** A request failed; `problem` is there if the API itself refused it. */
 export class ApiError extends Error {
   constructor(
@@ -34,6 +54,8 @@ export function withQuery(path: string, query: Query) {
 export const path = (parts: TemplateStringsArray, ...names: string[]) =>
   String.raw(parts, ...names.map(encodeURIComponent))
 
+const isRefusal = (response: Response) => response.type === 'opaqueredirect' || [401, 403].includes(response.status)
+
 /** Sends a request to a URL relative to the page, and returns any answer. */
 export async function send(url: string, init: RequestInit = {}) {
   const headers = new Headers(init.headers)
@@ -41,6 +63,7 @@ export async function send(url: string, init: RequestInit = {}) {
   if (token) headers.set('Authorization', `Bearer ${token}`)
   const response = await fetch(url, { ...init, headers, redirect: 'manual' })
   if (response.status === 401 && response.headers.get('WWW-Authenticate') === 'Bearer') needsToken.value = true
+  if (url === 'api/v1/cluster' && (response.ok || isRefusal(response))) noteAccess(response.ok)
   return response
 }
 

@@ -15,7 +15,7 @@ export function difference(before: string, after: string): Line[] {
     }
   }
   const lines: Line[] = []
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     if (a[i] === b[j]) {
       lines.push([' ', a[i++] ?? ''])
       j++

@@ -1,6 +1,6 @@
 import { useErrorBoundary, useLayoutEffect, useRef } from 'preact/hooks'
 import { cluster, staleness } from '../api/cluster'
-import { needsToken } from '../api/http'
+import { needsToken, signIn } from '../api/http'
 import { refresh } from '../api/stream'
 import type { ClusterInfo } from '../api/types'
 import { Card, Empty } from '../parts/Card'
@@ -131,14 +131,14 @@ function Stale() {
 function TokenForm() {
   const submit = (event: SubmitEvent) => {
     event.preventDefault()
-    const token = `${new FormData(event.target as HTMLFormElement).get('token')}`
-    sessionStorage.setItem('ao-token', token.replace(/[^!-~]/g, ''))
+    signIn(`${new FormData(event.target as HTMLFormElement).get('token')}`)
     refresh()
   }
   return (
     <Card title="This cluster requires a token">
       <p>
-        Run <code>ao member token</code> to get the token. It is stored until this tab is closed.
+        To get it, run <code>ao member token</code> with the cluster secret, or as the user who runs this server. It is
+        stored until this tab is closed.
         {sessionStorage.getItem('ao-token') && ' The last token was rejected.'}
       </p>
       <form class="row" onSubmit={submit}>

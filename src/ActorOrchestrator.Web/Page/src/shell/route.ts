@@ -1,8 +1,10 @@
 import { computed, signal } from '@preact/signals'
-import { withQuery } from '../api/http'
+import { takeTokenOfLink, withQuery } from '../api/http'
 
+takeTokenOfLink()
 const hash = signal(location.hash)
 addEventListener('hashchange', () => {
+  takeTokenOfLink()
   hash.value = location.hash
 })
 

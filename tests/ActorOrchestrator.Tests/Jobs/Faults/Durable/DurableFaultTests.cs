@@ -20,12 +20,14 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
     private static long CurrentSecond => RealTime.Clock.GetUtcNow().ToUnixTimeSeconds();
 
     [UnixFact]
-    public Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_through_faults() =>
-        Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: false));
-
-    [UnixFact]
-    public Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_on_the_recommended_etcd() =>
-        Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: true));
+    public async Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_through_faults()
+    {
+        await Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: true));
+        if (JobFaultTests.RunsOnBothEtcds)
+        {
+            await Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: false));
+        }
+    }
 
     // A rolling deploy only repeats SIGTERM, and a graceful stop of etcd loses no answer, so etcd is always killed.
     private static Fault[] Plan(int seed) =>

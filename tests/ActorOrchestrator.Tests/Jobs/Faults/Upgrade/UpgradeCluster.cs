@@ -10,7 +10,8 @@ internal sealed class UpgradeCluster(ServerProcess etcd, UpgradeLedger ledger, s
 
     private const int LinesShown = 20;
 
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
+    // Each poll audits the whole ledger.
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(500);
 
     private readonly Dictionary<string, Node> _members = new(StringComparer.Ordinal);
     private int _started;
@@ -22,7 +23,7 @@ internal sealed class UpgradeCluster(ServerProcess etcd, UpgradeLedger ledger, s
         string folder = Checkout.PathOf("tests/ActorOrchestrator.Tests/Jobs/Faults");
         string[] files =
         [
-            "Entry.cs", "Witness.cs", "WitnessReader.cs",
+            "Entry.cs", "Witness.cs", "WitnessReader.cs", "Upgrade/LedgerSummary.cs",
             "Upgrade/Traffic.cs", "Upgrade/UpgradeActor.cs", "Upgrade/UpgradeLedger.cs", "Upgrade/UpgradeNode.cs",
         ];
         string[] sources = [.. files.Select(file => Path.Combine(folder, file))];

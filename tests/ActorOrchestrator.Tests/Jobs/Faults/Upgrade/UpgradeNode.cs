@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Upgrade;
 /// fail during a graceful deploy: an exception ends the process, which fails the test.</remarks>
 internal sealed class UpgradeNode(
     IJobs<int> jobs, IOrchestrator orchestrator, IHostApplicationLifetime lifetime, Witness witness,
-    UpgradeLedger ledger)
+    UpgradeLedger ledger, LedgerSummary summary)
 {
     public const string Kind = "recorders";
 
@@ -18,6 +18,10 @@ internal sealed class UpgradeNode(
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
 
     private const string Schedule = "tick";
+
+    // On a busy machine the jobs apply less than the senders offer. Without this bound, the inboxes would grow, and
+    // each stage of the test would take longer than the one before. It lets a job that moves collect a backlog.
+    private const int MaxBacklog = 100;
 
     // Half of the default DuplicateWindow, after which an id may be accepted again.
     private static readonly TimeSpan MaxAgeOfRepeatedId = TimeSpan.FromMinutes(5);
@@ -32,6 +36,7 @@ internal sealed class UpgradeNode(
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
         builder.Services.AddSingleton(witness).AddSingleton(ledger).AddSingleton<UpgradeNode>();
+        builder.Services.AddSingleton(new LedgerSummary(ledger.Folder));
         builder.Services.AddActorOrchestrator("app", o =>
         {
             o.MemberId = args[3];
@@ -102,6 +107,11 @@ internal sealed class UpgradeNode(
 
     private async Task SendCommandAndReminderAsync(string job, long round)
     {
+        if (summary.CountBacklog() >= MaxBacklog)
+        {
+            return;
+        }
+
         var command = Item.Of(Traffic.Command, witness.Process, round);
         if (!await EnqueueAsync(job, command))
         {
@@ -121,14 +131,7 @@ internal sealed class UpgradeNode(
     {
         string release = UpgradeLedger.ReleaseOf(witness.Process);
         TimeSpan since = Witness.Now - MaxAgeOfRepeatedId;
-        Entry[] commands =
-        [
-            .. ledger.Read()
-                .Where(entry => entry.Act is Act.Confirmed && entry.At > since)
-                .Where(entry => Item.TrafficOf(entry.Sender) is Traffic.Command)
-                .Where(entry => !release.Equals(UpgradeLedger.ReleaseOf(entry.Process), StringComparison.Ordinal)),
-        ];
-        foreach (Entry entry in commands.Take(1).Concat(commands.TakeLast(1)))
+        foreach (Entry entry in summary.OldestAndNewestCommand(release, since))
         {
             var command = new Item(entry.Sender, entry.Number);
             if (await EnqueueAsync(entry.Job, command))
@@ -157,14 +160,12 @@ internal sealed class UpgradeNode(
 
     /// <summary>By default an occurrence may be skipped, but a run that has begun is completed. So its commands count
     /// as confirmed from the first attempt on.</summary>
-    internal sealed class Tick(Witness witness, UpgradeLedger ledger) : IScheduledTask
+    internal sealed class Tick(Witness witness, UpgradeLedger ledger, LedgerSummary summary) : IScheduledTask
     {
         public async Task RunAsync(ScheduledRun run, CancellationToken cancel)
         {
             // The first runs may come before the jobs exist.
-            int activeJobs = ledger.Read().Where(entry => entry.Act is Act.Saved)
-                .DistinctBy(entry => entry.Job, StringComparer.Ordinal).Count();
-            if (activeJobs < Jobs.Length || ledger.IsClosing)
+            if (summary.CountJobsThatSaved() < Jobs.Length || ledger.IsClosing)
             {
                 return;
             }

@@ -1,0 +1,87 @@
+using ActorOrchestrator.Inboxes;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Entities.Calls;
+
+/// <summary>The direct calls of one <see cref="SendQueue"/> that are under way. Thread-safe.</summary>
+internal sealed class CallGroup : ICallGroup
+{
+    // Their reads share one request with those of other groups.
+    public const int MaxCalls = 64;
+
+    private readonly SendQueue _queue;
+    private readonly OutgoingCommand?[] _unanswered;
+    private int _left;
+
+    public CallGroup(SendQueue queue, List<OutgoingCommand> calls)
+    {
+        _queue = queue;
+        _unanswered = [.. calls];
+        _left = calls.Count;
+        Calls = calls.ConvertAll(call =>
+            new StoredMessage(InboxKeys.CommandName(queue.Hash, call.Message.Stamp), call.Message.Value));
+    }
+
+    public string Kind => _queue.Kind;
+
+    public string Entity => _queue.Entity;
+
+    public long Hash => _queue.Hash;
+
+    public IReadOnlyList<StoredMessage> Calls { get; }
+
+    /// <summary>Called once, with whether the owner has not answered in time.</summary>
+    public Action<bool>? OnEnded { get; set; }
+
+    public ITimer? Timer { get; set; }
+
+    public void OnReply(int index, ByteString reply)
+    {
+        if (Interlocked.Exchange(ref _unanswered[index], null) is not { } call)
+        {
+            return;
+        }
+
+        // In the pool's shared queue, all callers of one commit resume before the next group leaves, so their next
+        // calls share it. Otherwise the first of them would leave alone, and the others would wait for its commit.
+        _queue.Post(() =>
+        {
+            if (Interlocked.Decrement(ref _left) == 0)
+            {
+                _queue.End(this, GroupEnd.Answered);
+            }
+
+            call.OnDirectReply(reply);
+        });
+    }
+
+    public void OnDeclined(Decline reason) =>
+        _queue.End(this, reason is Decline.Interrupted ? GroupEnd.Interrupted : GroupEnd.Declined);
+
+    /// <summary>Later replies to these calls are ignored. The inbox gives them the same result.</summary>
+    public List<OutgoingCommand> TakeUnanswered()
+    {
+        List<OutgoingCommand> taken = [];
+        for (int index = 0; index < _unanswered.Length; index++)
+        {
+            if (Interlocked.Exchange(ref _unanswered[index], null) is { } call)
+            {
+                taken.Add(call);
+            }
+        }
+
+        return taken;
+    }
+}
+
+internal enum GroupEnd
+{
+    Answered,
+
+    /// <summary>None of its calls has begun.</summary>
+    Declined,
+
+    /// <summary>The owner has stopped, or a command that must be stored waits behind the calls.</summary>
+    Interrupted,
+    Silent,
+}

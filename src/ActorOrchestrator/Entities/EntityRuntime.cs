@@ -1,0 +1,64 @@
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Bounds;
+using ActorOrchestrator.Entities.Calls;
+using ActorOrchestrator.Entities.States;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Jobs;
+
+namespace ActorOrchestrator.Entities;
+
+/// <summary>What the partitions and the callers of entities share in one orchestrator. Thread-safe.</summary>
+internal sealed class EntityRuntime
+{
+    private readonly Action<CallGroup> _sendHere;
+    private readonly Dictionary<string, StateWatchClient> _watches;
+
+    public EntityRuntime(OrchestratorSetting setting)
+    {
+        var jobs = new JobKeys(setting.Reserved.Root);
+        var store = new EtcdCommitStore(setting.Etcd);
+        var space = new StoreSpace(store, jobs.Inbox, setting.Time, setting.Options.Advanced.AssumedQuotaBytes);
+        Keys = new EntityInboxKeys(jobs.Inbox.Root);
+        Inboxes = JobClient.InboxesOf(setting);
+        Partitions = new LocalPartitions(setting.Options.Jobs);
+        Checks = new InboxChecks(Partitions, store, space);
+        _sendHere = group => Checks.Receive(group);
+        DestinationOfSaves = new EntityDestination(store, Keys, jobs: null, space, setting.Time);
+        Store = Inboxes.Sender.For((own, room) => new EntityDestination(own, Keys, jobs, room, setting.Time));
+        _watches = setting.Options.Jobs.Where(kind => kind.Entities is not null).ToDictionary(
+            kind => kind.Name, kind => new StateWatchClient(setting, new(Keys, kind.Name)), StringComparer.Ordinal);
+        Sender = new EntitySender(setting, Store, FindRoute);
+        Room = new StoreRoom(space, setting.Time);
+        long memory = setting.Options.Advanced.EntityMemoryBytes;
+        Memory = new EntityMemory(memory > 0 ? memory : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4);
+    }
+
+    public EntityInboxKeys Keys { get; }
+
+    public InboxClient Inboxes { get; }
+
+    public LocalPartitions Partitions { get; }
+
+    public InboxChecks Checks { get; }
+
+    public EntityMemory Memory { get; }
+
+    public StoreRoom Room { get; }
+
+    /// <summary>For the commands that jobs and partitions commit.</summary>
+    public IDestination DestinationOfSaves { get; }
+
+    /// <summary>Stores a command without regard to the calls that are under way.</summary>
+    public EnqueueClient Store { get; }
+
+    public EntitySender Sender { get; }
+
+    /// <summary>Null unless the application has turned on direct calls between processes.</summary>
+    public RemoteCalls? Remote { get; set; }
+
+    public StateWatchClient WatchOf(string kind) => _watches[kind];
+
+    private Action<CallGroup>? FindRoute(string kind, long hash) =>
+        Partitions.Find(kind, hash) is null ? Remote?.Find(kind, hash) : _sendHere;
+}

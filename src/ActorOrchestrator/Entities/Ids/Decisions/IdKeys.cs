@@ -1,0 +1,45 @@
+using System.Globalization;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Entities.Ids;
+
+/// <summary>The keys of one partition's ids. Each begins with the time of its end, so a range of them expires.
+/// </summary>
+/// <param name="entities">The prefix of all keys of entities.</param>
+internal sealed class IdKeys(string entities, string kind, int partition)
+{
+    private readonly string _pages = FormattableString.Invariant($"{entities}recent/{kind}/{partition}/");
+    private readonly string _longReplies = FormattableString.Invariant($"{entities}long/{kind}/{partition}/");
+    private readonly string _chunks = FormattableString.Invariant($"{entities}ids/{kind}/{partition}/");
+
+    public KeyRange Pages => KeyRange.Prefix(_pages);
+
+    public KeyRange Chunks => KeyRange.Prefix(_chunks);
+
+    /// <summary>Reads the time and the number of a page or a chunk.</summary>
+    public static bool TryParse(string key, out long until, out int number)
+    {
+        string[] segments = key.Split('/');
+        number = 0;
+        return long.TryParse(segments[^2], NumberStyles.AllowHexSpecifier, provider: null, out until)
+            && int.TryParse(segments[^1], NumberStyles.AllowHexSpecifier, provider: null, out number);
+    }
+
+    public string Page(long until, int number) => Name(_pages, until, number);
+
+    public string Chunk(long until, int number) => Name(_chunks, until, number);
+
+    public string LongReply(long until, IdHash hash) =>
+        string.Create(CultureInfo.InvariantCulture, $"{_longReplies}{until:x10}/{hash.High:x16}{hash.Low:x4}");
+
+    public RequestOp[] DeleteReplies(long until) => [DeleteUntil(_pages, until), DeleteUntil(_longReplies, until)];
+
+    public RequestOp DeleteChunks(long until) => DeleteUntil(_chunks, until);
+
+    private static string Name(string folder, long until, int number) =>
+        string.Create(CultureInfo.InvariantCulture, $"{folder}{until:x10}/{number:x8}");
+
+    private static RequestOp DeleteUntil(string folder, long until) =>
+        Op.Delete(KeyRange.Between(folder, string.Create(CultureInfo.InvariantCulture, $"{folder}{until + 1:x10}")));
+}

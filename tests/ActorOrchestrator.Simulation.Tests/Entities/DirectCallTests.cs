@@ -1,0 +1,250 @@
+using ActorOrchestrator.Entities.Calls;
+using ActorOrchestrator.Testing.Model;
+using ActorOrchestrator.Testing.Model.Faults;
+
+namespace ActorOrchestrator.Simulation.Tests.Entities;
+
+/// <summary>
+/// Goal: a direct call is only a shortcut, and keeps the rules of a stored one.
+/// Method: an <see cref="EntityCluster"/> in virtual time, whose first member calls.
+/// </summary>
+public sealed class DirectCallTests
+{
+    private readonly CallNetwork _network = new();
+    private int _handled;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_call_takes_one_commit_and_has_no_key(bool isLocal)
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal);
+        long before = test.Cluster.Etcd.Revision;
+
+        Assert.All(Enumerable.Range(1, 10), i => Assert.Equal(i, test.Call(entity, "x", id: $"{i}")));
+
+        Assert.Equal(10, test.Cluster.Etcd.Revision - before);
+        Assert.DoesNotContain(
+            test.Keys("seen/").Concat(test.Keys("entity/reply/")), key => key.CreateRevision > before);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_call_does_not_overtake_a_confirmed_command_that_the_watch_has_not_shown(bool isLocal)
+    {
+        FaultPlan lag = new FaultPlan(1, []).With(
+            new FaultTrigger.Chance(1), new Fault.WatchDelay(TimeSpan.FromSeconds(5)),
+            new FaultMatch(KeyPrefix: $"{Durable.Mailroom.Root}entity/inbox/"));
+        await using EntityCluster test = await StartAsync(new() { Faults = lag });
+        string entity = test.FindEntity(isLocal);
+
+        test.Enqueue(entity, new Append("first"));
+
+        Assert.Equal((2, "first second"), (test.Call(entity, "second"), test.StateOf(entity)));
+    }
+
+    [Fact]
+    public async Task Commands_that_are_not_awaited_keep_their_order_across_both_paths()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = _ => [0.3];
+
+        test.Cluster.Time.Inside(() => _ = new Task[]
+        {
+            test.Client.CallAsync(entity, new Append("1")), test.Client.EnqueueAsync(entity, new Append("2")),
+            test.Client.CallAsync(entity, new Append("3")), test.Client.CallAsync(entity, new Append("4")),
+        });
+        await test.WaitAsync(5);
+
+        Assert.Equal(("1 2 3 4", 4), (test.StateOf(entity), _handled));
+    }
+
+    [Fact]
+    public async Task A_call_waits_until_the_earlier_commands_of_its_process_are_confirmed()
+    {
+        FaultPlan slowEnqueues = new FaultPlan(1, []).With(
+            new FaultTrigger.Chance(1), new Fault.Delay(TimeSpan.FromSeconds(0.3)),
+            new FaultMatch(KeyPrefix: $"{Durable.Mailroom.Root}seen/"));
+        await using EntityCluster test = await StartAsync(new() { Faults = slowEnqueues });
+        string entity = test.FindEntity(isLocal: true);
+
+        test.Cluster.Time.Inside(() => _ = new Task[]
+        {
+            test.Client.EnqueueAsync(entity, new Append("1"), "x"), test.Client.CallAsync(entity, new Append("2")),
+        });
+        await test.WaitAsync(5);
+
+        Assert.Equal("1 2", test.StateOf(entity));
+    }
+
+    [Fact]
+    public async Task A_full_inbox_refuses_a_direct_call_and_never_applies_it()
+    {
+        await using EntityCluster test = await StartAsync(configure: o => o.InboxLimit = 1);
+        string entity = test.FindEntity(isLocal: true);
+        test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(10), test.Cluster.Time);
+        test.Enqueue(entity, new AppendLater("1"));
+        await test.WaitAsync(2);
+
+        JobException refusal = Assert.Throws<JobException>(() => test.Call(entity, "2"));
+        await test.WaitAsync(20);
+
+        Assert.Equal((false, "1"), (refusal.IsOutcomeUnknown, test.StateOf(entity)));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("x")]
+    public async Task A_call_whose_reply_is_lost_is_stored_and_gets_the_reply_of_its_first_attempt(string? id)
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = items => items is [CallItem.Reply] ? [] : [0.001];
+
+        Assert.Equal((1, 1), (test.Call(entity, "1", id), _handled));
+    }
+
+    [Fact]
+    public async Task A_failure_that_releases_its_id_is_not_repeated_by_the_stored_copy_of_its_call()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = items => items is [CallItem.Reply] ? [] : [0.001];
+        test.OnAppend = (own, _) => own.State.Add(new string('x', ++_handled == 1 ? 300_000 : 1));
+
+        Assert.Throws<JobException>(() => test.Call(entity, "1", id: "x"));
+
+        Assert.Equal((1, ""), (_handled, test.StateOf(entity)));
+    }
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(400)]
+    public async Task A_call_that_arrives_after_its_stored_copy_is_not_applied_again(int seconds)
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = items => items is [CallItem.Calls] ? [seconds] : [0.001];
+
+        test.Call(entity, "1");
+        await test.WaitAsync(seconds + 5);
+
+        Assert.Equal("1", test.StateOf(entity));
+    }
+
+    [Fact]
+    public async Task A_caller_that_was_frozen_does_not_store_a_call_that_the_owner_may_have_forgotten()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = items => items is [CallItem.Reply] ? [] : [0.001];
+        Task<int> call = test.Begin(entity, new Append("1"));
+        await test.WaitAsync(0.5);
+
+        await test.Cluster.PauseAsync(test.Cluster.Members[0]);
+        await test.WaitAsync(400);
+        await test.Cluster.ResumeAsync(test.Cluster.Members[0]);
+        await test.WaitAsync(60);
+
+        Assert.True((await Assert.ThrowsAsync<JobException>(() => call)).IsOutcomeUnknown);
+        Assert.Equal("1", test.StateOf(entity));
+    }
+
+    [Fact]
+    public async Task A_call_that_cannot_be_stored_after_a_direct_attempt_has_an_unknown_outcome()
+    {
+        await using EntityCluster test = await StartAsync(configure: o => o.BacklogLimit = 1);
+        string entity = test.FindEntity(isLocal: false);
+        test.OnAwait = (_, _) => throw new TimeoutException();
+        test.Enqueue("failing", new AppendLater("x"));
+        _network.Delays = items => items is [CallItem.Reply] ? [] : [0.001];
+
+        JobException refusal = Assert.Throws<JobException>(() => test.Call(entity, "1"));
+
+        Assert.Equal(("AO-JOB-0330", true, "1"), (refusal.Code, refusal.IsOutcomeUnknown, test.StateOf(entity)));
+    }
+
+    [Fact]
+    public async Task An_owner_that_cannot_be_reached_delays_one_call_is_reported_once_and_is_used_again()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        _network.Delays = _ => [];
+        int groups = _network.Groups;
+
+        for (int i = 0; i < 100; i++)
+        {
+            test.Call(entity, "x");
+            await test.WaitAsync(1);
+        }
+
+        Assert.Equal(groups + 1, _network.Groups);
+        Assert.Single(test.Cluster.Log, line => $"{line}".Contains("AO-JOB-0325", StringComparison.Ordinal));
+        _network.Delays = _ => [0.001];
+        test.Call(entity, "x");
+        test.Call(entity, "x");
+        Assert.Equal(groups + 2, _network.Groups);
+    }
+
+    [Fact]
+    public async Task A_slow_call_appears_in_the_inbox_where_an_operator_can_discard_it()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: true);
+        test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(10), test.Cluster.Time);
+        Task<int> call = test.Begin(entity, new AppendLater("1"));
+        await test.WaitAsync(2);
+
+        string key = Assert.Single(test.InboxOf(entity).Entries).Key;
+        Assert.Equal(1, test.Run(client => client.DiscardDeadLettersAsync(key)));
+        await test.WaitAsync(20);
+
+        Assert.Equal((true, ""), (call.IsFaulted, test.StateOf(entity)));
+    }
+
+    [Fact]
+    public async Task Two_attempts_of_one_id_that_arrive_together_run_its_handler_once()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: true);
+        _ = test.Begin(entity, new Length());
+
+        Task<int>[] calls = [test.Begin(entity, new Append("1"), "x"), test.Begin(entity, new Append("1"), "x")];
+        await test.WaitAsync(1);
+
+        Assert.Equal((1, 1, 1), (await calls[0], await calls[1], _handled));
+    }
+
+    [Fact]
+    public async Task While_a_host_of_0_5_0_offers_the_kind_each_id_has_a_key_for_ten_minutes()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.Put("plan/offer/old", """{"kinds":{"logs":{"capacity":0,"labels":[]}},"draining":true}""");
+        await test.WaitAsync(1);
+
+        test.Call("a", "1", id: "x");
+        await test.WaitAsync(590);
+
+        Assert.Single(test.Keys("seen/"));
+    }
+
+    private async Task<EntityCluster> StartAsync(
+        ModelEtcdOptions? etcd = null, Action<EntityOptions<List<string>>>? configure = null)
+    {
+        EntityCluster test = await EntityCluster.StartAsync(configure, members: 2, etcd, _network.AddTo);
+        await test.WaitAsync(30);
+
+        // The first calls find the owner and wait for its ping.
+        for (int i = 0; i < 3; i++)
+        {
+            test.Run(client => client.CallAsync<int>(test.FindEntity(isLocal: false), new Length()));
+            await test.WaitAsync(2);
+        }
+
+        test.OnAppend = (_, _) => _handled++;
+        return test;
+    }
+}
