@@ -14,13 +14,16 @@ internal static class UserText
     private const int ZeroWidthJoiner = 0x200d;
     private const int EmojiSelector = 0xfe0f;
 
+    private static readonly SearchValues<char> NeverEscaped = SearchValues.Create(
+        " !\"#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_`abcdefghijklmnopqrstuvwxyz{|}~");
+
     /// <summary>Escapes control and format characters, line and paragraph separators, and lone surrogates.</summary>
     /// <param name="text">Returned itself if nothing in it needs an escape.</param>
     /// <param name="isValue">An id can spell an escape, such as <c>\x1b</c>, and would then look like another id. True
     /// escapes that backslash too. Use it only for text that has not been escaped before.</param>
     public static string Escape(string text, bool isValue = false)
     {
-        if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~') && !text.Contains('\\', StringComparison.Ordinal))
+        if (!text.AsSpan().ContainsAnyExcept(NeverEscaped))
         {
             return text;
         }
