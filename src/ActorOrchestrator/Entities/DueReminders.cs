@@ -12,8 +12,10 @@ internal sealed class DueReminders(PartitionContext context)
     private const int RemindersPerRead = 40;
 
     // etcd walks all keys of a range whatever its limit, also those deleted since its last compaction. So a read begins
-    // at the earliest reminder, and looks only about as far ahead as the next one is expected. Only the partition writes
-    // its reminders, so one that has none need not look again.
+    // at the earliest reminder, and looks ahead only a few times as far as the previous read lies back. Only the
+    // partition writes its reminders, so one that finds none reads ever more rarely.
+    private const int PausesPerHorizon = 4;
+    private static readonly TimeSpan FirstHorizon = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MinHorizon = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan MaxHorizon = TimeSpan.FromDays(3_650);
 
@@ -22,7 +24,7 @@ internal sealed class DueReminders(PartitionContext context)
 
     // No reminder that is still to be read is earlier.
     private DateTimeOffset _readAt = DateTimeOffset.MinValue;
-    private TimeSpan _horizon = MaxHorizon;
+    private DateTimeOffset? _lastRead;
     private ByteString? _lastOfFullPage;
     private bool _isReading;
     private bool _hasReadFailing;
@@ -56,12 +58,15 @@ internal sealed class DueReminders(PartitionContext context)
             return;
         }
 
+        TimeSpan wanted = (now - _lastRead) * PausesPerHorizon ?? FirstHorizon;
+        var horizon = TimeSpan.FromTicks(Math.Clamp(wanted.Ticks, MinHorizon.Ticks, MaxHorizon.Ticks));
         KeyRange due = context.Keys.Reminders(context.Number, _readAt, now.AddTicks(1));
-        KeyRange next = context.Keys.Reminders(context.Number, now.AddTicks(1), now + _horizon);
+        KeyRange next = context.Keys.Reminders(context.Number, now.AddTicks(1), now + horizon);
         ByteString? after = _lastOfFullPage;
-        _readAt = now + _horizon;
+        _lastRead = now;
+        _readAt = now + horizon;
         _lastOfFullPage = null;
-        context.Then(context.RetryAsync(() => ReadAsync(due, after, next)), read => OnRead(read.Due, read.Next, now));
+        context.Then(context.RetryAsync(() => ReadAsync(due, after, next)), read => OnRead(read.Due, read.Next));
     }
 
     public void AddTo(PartitionBatch batch) =>
@@ -106,7 +111,7 @@ internal sealed class DueReminders(PartitionContext context)
         return (page, first.FirstOrDefault());
     }
 
-    private void OnRead(List<KeyValue> due, KeyValue? next, DateTimeOffset now)
+    private void OnRead(List<KeyValue> due, KeyValue? next)
     {
         _isReading = false;
         due.ForEach(_due.Enqueue);
@@ -118,8 +123,6 @@ internal sealed class DueReminders(PartitionContext context)
             return;
         }
 
-        TimeSpan horizon = next is null ? _horizon * 8 : (TimeOf(next) - now) * 4;
-        _horizon = TimeSpan.FromTicks(Math.Clamp(horizon.Ticks, MinHorizon.Ticks, MaxHorizon.Ticks));
         ReadNoLaterThan(next is null ? null : TimeOf(next));
     }
 
