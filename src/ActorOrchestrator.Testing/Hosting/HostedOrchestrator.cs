@@ -55,6 +55,21 @@ internal sealed class HostedOrchestrator : IDisposable
         Setting.ClockListeners.Values.ToList().ForEach(notify => notify());
     }
 
+    /// <summary>Stops its actors in a system that outlives the host, so that the next host can use their names.
+    /// </summary>
+    /// <returns>Whether the names are free. Akka frees a name some time after it has reported the actor's end.</returns>
+    public bool TryLeaveSystem()
+    {
+        if (!_orchestrator.HasStarted || _orchestrator.Ended.IsCancellationRequested)
+        {
+            return true;
+        }
+
+        var system = (ExtendedActorSystem)Setting.ActorSystem!;
+        system.Stop(_orchestrator.Ref);
+        return !system.Guardian.GetChild([_orchestrator.Ref.Path.Name]).Equals(_orchestrator.Ref);
+    }
+
     /// <summary>Whether it is a member, and can be given jobs.</summary>
     public async Task<bool> HasJoinedAsync(IEtcdClient etcd)
     {

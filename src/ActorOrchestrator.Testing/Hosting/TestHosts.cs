@@ -343,6 +343,8 @@ public sealed class TestHosts : IAsyncDisposable
         try
         {
             await WaitAsync(host.StopAsync(), $"{host} stops").ConfigureAwait(false);
+            await UntilAsync(() => host.Orchestrators.All(one => one.TryLeaveSystem()), $"the actors of {host} stop")
+                .ConfigureAwait(false);
         }
         finally
         {

@@ -69,6 +69,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     public IActorRef Ref => _root ?? throw NotStarted(Name);
 
+    public bool HasStarted => _root is not null;
+
     /// <summary>Why it cannot go on; null if it can.</summary>
     public (string Code, string Reason)? Failure { get; private set; }
 
@@ -261,10 +263,13 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         JobRefs refs = Sender.Refs = new JobRefs(
             system,
             Setting, (to, message, onOutcome, onReply) => Sender.Send(to, message, onOutcome, onReply, default));
+
+        // In the actor system of a TestKit, an earlier host has left its singletons in the registry.
+        bool isSuccessor = SystemOrchestrators.Of(system).Find(Name) is not null;
         foreach (JobKind singleton in Setting.Options.Jobs.Where(kind => kind.IsSingleton))
         {
             IActorRef proxy = refs.Of(JobAddress.Of(singleton.Name, singleton.Name));
-            if (!ActorRegistry.For(system).TryRegister(singleton.Actor!, proxy))
+            if (!ActorRegistry.For(system).TryRegister(singleton.Actor!, proxy, overwrite: isSuccessor))
             {
                 throw new InvalidOperationException(
                     $"AO-CFG-0005  Akka's registry has a {singleton.Actor!.Name} already, so IRequiredActor could not "
