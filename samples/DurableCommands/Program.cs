@@ -7,23 +7,25 @@ using Microsoft.Extensions.DependencyInjection;
 
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddConfiguredEtcd("data");
-builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd()
-    .AddJobs<AccountActor, Account, long>("accounts")
-    .AddMessage<Deposit>().AddMessage<Transfer>().AddMessage<Fee>());
+builder.Services.AddActorOrchestrator("search", o => o.UseConfiguredEtcd()
+    .AddJobs<Importer, Tenant, Progress>("importers")
+    .AddJobs<Indexer, SearchIndex>("indexers", jobs => jobs.Declare("main", new SearchIndex("Main")))
+    .AddMessage<Import>().AddMessage<Publish>().AddMessage<DailyImport>().AddMessage<IndexRows>());
 
 WebApplication app = builder.Build();
-app.MapPut("/accounts/{id}", (string id, Account account, IJobs<Account> accounts) => accounts.PutAsync(id, account));
-app.MapGet("/accounts/{id}", async (string id, IJobs<Account> accounts) =>
-    await accounts.GetStatusAsync(id) is { } job ? Results.Text(job.Checkpoint ?? "0") : Results.NotFound());
+app.MapPut("/tenants/{id}", (string id, Tenant tenant, IJobs<Tenant> importers) => importers.PutAsync(id, tenant));
+app.MapGet("/tenants/{id}", async (string id, IJobs<Tenant> importers) =>
+    await importers.GetStatusAsync(id) is { } job ? Results.Text(job.Checkpoint ?? "{}") : Results.NotFound());
 
-app.MapPut("/accounts/{id}/deposits/{number}", (string id, string number, Deposit deposit, IJobs<Account> accounts) =>
-    accounts.EnqueueAsync(id, deposit, id: $"deposit-{number}"));
+app.MapPut("/tenants/{id}/imports/{number}", (string id, string number, Import import, IJobs<Tenant> importers) =>
+    importers.EnqueueAsync(id, import, id: $"import-{number}"));
 
-app.MapPut("/accounts/{id}/transfers/{number}", (string id, string number, Transfer order, IJobs<Account> accounts) =>
-    accounts.EnqueueAsync(id, order, id: $"transfer-{number}"));
+app.MapPut("/tenants/{id}/releases/{number}", (string id, string number, Publish publish, IJobs<Tenant> importers) =>
+    importers.EnqueueAsync(id, publish, id: $"release-{number}"));
 
-app.MapPut("/accounts/{id}/fee", (string id, Fee fee, DateTimeOffset from, IJobs<Account> accounts) =>
-    accounts.ScheduleAsync(id, "fee", fee, dueAt: from));
-app.MapDelete("/accounts/{id}/fee", (string id, IJobs<Account> accounts) => accounts.CancelReminderAsync(id, "fee"));
+app.MapPut("/tenants/{id}/daily", (string id, DailyImport daily, DateTimeOffset from, IJobs<Tenant> importers) =>
+    importers.ScheduleAsync(id, "daily", daily, dueAt: from));
+app.MapDelete("/tenants/{id}/daily", (string id, IJobs<Tenant> importers) =>
+    importers.CancelReminderAsync(id, "daily"));
 
 await app.RunAsync();
