@@ -8,8 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddConfiguredEtcd("data");
 builder.Services.AddActorOrchestrator("search", o => o.UseConfiguredEtcd()
-    .AddJobs<Importer, Tenant, Progress>("importers")
-    .AddJobs<Indexer, SearchIndex>("indexers", jobs => jobs.Declare("main", new SearchIndex("Main")))
+    .AddJobs<ImporterActor, Tenant, Progress>("importers")
+    .AddJobs<IndexerActor, SearchIndex>("indexers", jobs => jobs.Declare("main", new SearchIndex("Main")))
     .AddMessage<Import>().AddMessage<Publish>().AddMessage<DailyImport>().AddMessage<IndexRows>());
 
 WebApplication app = builder.Build();

@@ -14,9 +14,9 @@ internal sealed record Publish(string Index);
 internal sealed record DailyImport(int Rows);
 
 /// <summary>The worker of one tenant. Its checkpoint says how many rows it has imported and published.</summary>
-internal sealed class Importer : ReceiveActor
+internal sealed class ImporterActor : ReceiveActor
 {
-    public Importer(IJob<Tenant, Progress> job)
+    public ImporterActor(IJob<Tenant, Progress> job)
     {
         Progress at = job.Checkpoint ?? new Progress();
 

@@ -8,9 +8,9 @@ internal sealed record SearchIndex(string Name);
 internal sealed record IndexRows(string Tenant, long From, long To);
 
 /// <summary>The worker of one search index, which gets the rows that the importers publish.</summary>
-internal sealed class Indexer : ReceiveActor
+internal sealed class IndexerActor : ReceiveActor
 {
-    public Indexer(IJob<SearchIndex> job)
+    public IndexerActor(IJob<SearchIndex> job)
     {
         ReceiveAsync<Delivery<IndexRows>>(async d =>
         {
