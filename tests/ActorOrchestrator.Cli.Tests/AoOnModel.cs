@@ -27,6 +27,9 @@ internal sealed class AoOnModel
     /// <summary>What a person answers when there is a question; null if there is no person.</summary>
     public string? Person { get; set; }
 
+    /// <summary>What happens before the person answers a question.</summary>
+    public Func<Task> WhileAsked { get; set; } = () => Task.CompletedTask;
+
     /// <summary>What is piped in.</summary>
     public string Input { get; set; } = "";
 
@@ -57,7 +60,11 @@ internal sealed class AoOnModel
             Folder = Folder,
             Screen = new Screen(Width, Colours: false),
             CanAsk = Person is not null,
-            ReadLineAsync = _ => Task.FromResult(Person),
+            ReadLineAsync = async _ =>
+            {
+                await WhileAsked();
+                return Person;
+            },
             Connect = asked => Etcd.CreateClient("ao", options =>
                 (options.CallDeadline, options.Secret) = (asked.CallDeadline, asked.Secret)),
         };

@@ -76,6 +76,18 @@ public sealed class FeedClient
     public Task ResumeAsync(string name, FeedStart? start = null, CancellationToken cancellationToken = default) =>
         ChangeAsync(name, null, (old, status) => FeedEdits.Resume(old, status, start), cancellationToken);
 
+    /// <summary>Throws what <see cref="ResumeAsync"/> would throw, and changes nothing.</summary>
+    internal Task CheckResumeAsync(string name, FeedStart? start, CancellationToken stop)
+    {
+        return ChangeAsync(name, null, Check, stop);
+
+        FeedRecord? Check(FeedRecord old, StatusRecord status)
+        {
+            _ = FeedEdits.Resume(old, status, start);
+            return null;
+        }
+    }
+
     /// <summary>Sends the rows of tables again, while changes continue.</summary>
     /// <param name="name">The feed.</param>
     /// <param name="tables">Rules such as <c>shop.orders</c>; each must match the feed's own.</param>

@@ -33,6 +33,12 @@ internal static class FeedRoutes
         string name = ClusterCall.Find((await call.LookAsync()).Feeds.Fresh, one => one.Feed, feed, "changefeed").Feed;
         Subject subject = await call.SubjectAsync();
         var client = new FeedClient(subject.Etcd, subject.FeedCluster ?? "", call.Host.Time);
+        FeedStart? start = (skip, from) switch
+        {
+            (not null, _) => FeedStart.Skipping(skip),
+            (_, not null) => FeedStart.After(from),
+            _ => null,
+        };
         (string Effect, Func<Task> DoAsync) change = order.Value switch
         {
             FeedOrder.Pause => (
@@ -40,10 +46,10 @@ internal static class FeedRoutes
                 () => client.PauseAsync(name, call.Aborted())),
             FeedOrder.Resume when skip is not null => (
                 $"continues at its checkpoint, and never sends the transaction {skip}.",
-                () => client.ResumeAsync(name, FeedStart.Skipping(skip), call.Aborted())),
+                () => client.ResumeAsync(name, start, call.Aborted())),
             FeedOrder.Resume when from is not null => (
                 $"gives up its checkpoint and continues at {from}, if the source can be read from there.",
-                () => client.ResumeAsync(name, FeedStart.After(from), call.Aborted())),
+                () => client.ResumeAsync(name, start, call.Aborted())),
             FeedOrder.Resume => ("continues at its checkpoint.", () => client.ResumeAsync(name, null, call.Aborted())),
             _ => (
                 "is removed with its checkpoint. Messages already sent are kept.",
@@ -51,6 +57,11 @@ internal static class FeedRoutes
         };
         if (dryRun is true)
         {
+            if (order.Value is FeedOrder.Resume)
+            {
+                await client.CheckResumeAsync(name, start, call.Aborted());
+            }
+
             return NodeAnswer.Preview($"{name} {change.Effect}");
         }
 

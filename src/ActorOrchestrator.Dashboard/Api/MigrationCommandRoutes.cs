@@ -2,6 +2,7 @@ using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Master;
+using ActorOrchestrator.DataMigration.Scheduling.Placing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
@@ -42,17 +43,38 @@ internal static class MigrationCommandRoutes
             call, dryRun, new MigrationCommand.CancelOperation(Name(operation)),
             $"Operation {Name(operation)} is cancelled.");
 
-    private static Task<NodeAnswer> WorkerAsync(
-        [AsParameters] ClusterCall call, string worker, Word<WorkerOrder> order, bool? dryRun) => AskAsync(
-        call, dryRun,
-        new MigrationCommand.PlanWorker(
-            Name(worker), Cordon: order.Value is not WorkerOrder.Uncordon, Drain: order.Value is WorkerOrder.Drain),
-        $"Worker {Name(worker)} " + order.Value switch
+    private static async Task<NodeAnswer> WorkerAsync(
+        [AsParameters] ClusterCall call, string worker, Word<WorkerOrder> order, bool? dryRun)
+    {
+        string name = Name(worker);
+        string effect = order.Value switch
         {
             WorkerOrder.Cordon => "keeps its sources, and gets no more.",
             WorkerOrder.Uncordon => "gets sources again.",
+            _ when SourcesThatStay((await call.MigrationAsync()).Picture, name) is [_, ..] staying =>
+                $"gets no more sources. It keeps {string.Join(", ", staying)} until another worker is eligible.",
             _ => "hands its sources over, and gets no more.",
-        });
+        };
+        var command = new MigrationCommand.PlanWorker(
+            name, Cordon: order.Value is not WorkerOrder.Uncordon, Drain: order.Value is WorkerOrder.Drain);
+        return await AskAsync(call, dryRun, command, $"Worker {name} {effect}");
+    }
+
+    private static string[] SourcesThatStay(MigrationPicture now, string name)
+    {
+        if (now.View.Worker(name) is not { } drained)
+        {
+            return [];
+        }
+
+        var board = new PlacementBoard(now.View, now.Options, now.Now);
+        return
+        [
+            .. from source in drained.Sources
+               where !now.View.Workers.Any(other => other != drained && board.May(source, other))
+               select source.Id,
+        ];
+    }
 
     private static Task<NodeAnswer> TaskAsync(
         [AsParameters] ClusterCall call, string task, Word<TaskOrder> order, [FromQuery] string[] source, bool? dryRun)

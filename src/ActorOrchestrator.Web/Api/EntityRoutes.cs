@@ -34,12 +34,6 @@ internal static class EntityRoutes
         return [.. kinds];
     }
 
-    public static string DeletionOf(string kind, string id) =>
-        $"The state and the reminders of {kind}/{id} will be deleted permanently, after the commands that are waiting.";
-
-    public static string OutcomeOf(string kind, string id, bool hasExisted) =>
-        hasExisted ? $"{kind}/{id} is deleted." : $"{kind}/{id} had no state and no reminder, so nothing has changed.";
-
     private static async Task<ImmutableArray<EntityKindInfo>> ListKindsAsync([AsParameters] ClusterCall call) =>
         await ReadKindsAsync((await call.SubjectAsync()).Jobs(), call.Aborted());
 
@@ -72,9 +66,15 @@ internal static class EntityRoutes
     {
         JobRoutes.RequireName(kind, id);
         EntityStoreClient entities = await FindAsync(call, kind);
+        EntityDeletion deletion = await EntityDeletion.ReadAsync(entities, id, call.Aborted());
+        if (deletion.Refusal is { } why)
+        {
+            throw new ApiException(EntityDeletion.RefusalCode, why);
+        }
+
         return dryRun is true
-            ? NodeAnswer.Preview(DeletionOf(kind, id))
-            : new NodeAnswer("done", OutcomeOf(kind, id, await entities.Repairs.DeleteAsync(id, call.Aborted())));
+            ? NodeAnswer.Preview(deletion.Effect)
+            : new NodeAnswer("done", deletion.OutcomeOf(await entities.Repairs.DeleteAsync(id, call.Aborted())));
     }
 
     private static async Task<EntityStoreClient> FindAsync(ClusterCall call, string kind) =>

@@ -1,4 +1,6 @@
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
@@ -11,6 +13,12 @@ namespace ActorOrchestrator.Dashboard.Api;
 internal sealed record InboxChange(
     string Kind, string? Id, ImmutableArray<InboxStatus> Inboxes, InboxOrder Order, string? Key)
 {
+    /// <summary>A revision of etcd that was read before the inboxes. A dead letter that is newer was not in the
+    /// preview, so it is left alone.</summary>
+    public required long AsOf { get; init; }
+
+    public required bool IsForEntities { get; init; }
+
     /// <summary>Whether the order applies to no entry with the key. That cannot be told if there are more than the
     /// inbox lists.</summary>
     public bool IsKeyUnknown
@@ -41,6 +49,8 @@ internal sealed record InboxChange(
         InboxOrder.Discard => Describe(Count, "will be deleted permanently"),
         _ when Entry is { IsSaved: true } => Describe(1, "will be applied again, although its handler has saved"),
         _ when Entry is { KeepsOrder: true } => Describe(1, "will be applied after any later changes of its row"),
+        _ when IsForEntities => Describe(
+            Count, "will be delivered again, after the commands that are waiting. That can recreate a deleted entity"),
         _ => Describe(Count, "will be delivered again, after the commands that are waiting"),
     };
 
@@ -85,25 +95,36 @@ internal sealed record InboxChange(
             return 0;
         }
 
-        EntityStoreClient? entities = await client.FindEntitiesAsync(Kind, stop);
-        return await (entities is null ? SendToJobsAsync(client, stop) : SendToEntitiesAsync(entities.Repairs, stop));
+        return await (IsForEntities ? SendToEntitiesAsync(client.Inboxes, stop) : SendToJobsAsync(client, stop));
     }
 
-    private Task<int> SendToEntitiesAsync(EntityRepairClient client, CancellationToken stop) => Order switch
+    private Task<int> SendToEntitiesAsync(InboxClient inboxes, CancellationToken stop)
     {
-        InboxOrder.RetryNow => client.RetryNowAsync(Id, stop),
-        InboxOrder.Retry => client.RetryAsync(Id, Key, stop),
-        _ => client.DiscardAsync(Id, Key, stop),
-    };
+        var repairs = new EntityRepairClient(inboxes, new EntityStoreClient(inboxes, Kind)) { AsOf = AsOf };
+        return Order switch
+        {
+            InboxOrder.RetryNow => repairs.RetryNowAsync(Id, stop),
+            InboxOrder.Retry => repairs.RetryAsync(Id, Key, stop),
+            _ => repairs.DiscardAsync(Id, Key, stop),
+        };
+    }
 
-    private Task<int> SendToJobsAsync(JobClient client, CancellationToken stop) => (Order, Id) switch
+    private Task<int> SendToJobsAsync(JobClient client, CancellationToken stop)
     {
-        (InboxOrder.RetryNow, _) => client.RetryNowAsync(Kind, Id, stop),
-        (InboxOrder.Retry, null) => client.RetryAllDeadLettersAsync(Kind, stop),
-        (InboxOrder.Retry, { } id) => client.RetryDeadLettersAsync(Kind, id, Key, stop),
-        (_, null) => client.DiscardAllDeadLettersAsync(Kind, stop),
-        (_, { } id) => client.DiscardDeadLettersAsync(Kind, id, Key, stop),
-    };
+        if (Order is InboxOrder.RetryNow)
+        {
+            return client.RetryNowAsync(Kind, Id, stop);
+        }
+
+        InboxClient inboxes = client.Inboxes;
+        var repairs = new InboxRepairClient(inboxes, inboxes.Etcd, inboxes.Layout) { AsOf = AsOf };
+        return JobClient.Guarded(mayWrite: true, () => Id is null
+            ? inboxes.ChangeAllAsync(Kind, inbox => inbox.DeadLetters > 0, RepairAsync, stop)
+            : RepairAsync(JobAddress.Of(Kind, Id)));
+
+        Task<int> RepairAsync(JobAddress job) =>
+            Order is InboxOrder.Retry ? repairs.RetryAsync(job, Key, stop) : repairs.DiscardAsync(job, Key, stop);
+    }
 
     private string Describe(long count, string predicate) => count == 0
         ? $"{Subject} has no {Noun}s, so nothing changes."

@@ -21,7 +21,7 @@ internal static class InboxRoutes
 
     private static async Task<NodeAnswer> CommandAsync(
         [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, string id, string? entry,
-        bool? dryRun)
+        long? asOf, bool? dryRun)
     {
         if (entry is "")
         {
@@ -34,26 +34,44 @@ internal static class InboxRoutes
         }
 
         JobClient client = (await call.SubjectAsync()).Jobs();
+        long revision = await RevisionAsync(client, asOf, call.Aborted());
         InboxStatus inbox = await FindAsync(client, kind, id, call.Aborted());
-        return await SendAsync(client, new InboxChange(kind, id, [inbox], order.Value, entry), dryRun, call.Aborted());
+        var change = new InboxChange(kind, id, [inbox], order.Value, entry)
+        {
+            AsOf = revision,
+            IsForEntities = await client.FindEntitiesAsync(kind, call.Aborted()) is not null,
+        };
+        return await SendAsync(client, change, isPreviewed: asOf is not null, dryRun, call.Aborted());
     }
 
     private static async Task<NodeAnswer> CommandAllAsync(
-        [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, bool? dryRun)
+        [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, long? asOf, bool? dryRun)
     {
         JobClient client = (await call.SubjectAsync()).Jobs();
+        long revision = await RevisionAsync(client, asOf, call.Aborted());
         ImmutableArray<InboxStatus> inboxes = await client.CountInboxesAsync(kind, call.Aborted());
         if (inboxes.IsEmpty && (await client.ListPageAsync(kind, limit: 1, after: null, call.Aborted())).IsEmpty)
         {
             throw ApiException.Missing("kind of jobs", kind);
         }
 
-        var change = new InboxChange(kind, Id: null, inboxes, order.Value, Key: null);
-        return await SendAsync(client, change, dryRun, call.Aborted());
+        var change = new InboxChange(kind, Id: null, inboxes, order.Value, Key: null)
+        {
+            AsOf = revision,
+            IsForEntities = await client.FindEntitiesAsync(kind, call.Aborted()) is not null,
+        };
+        return await SendAsync(client, change, isPreviewed: asOf is not null, dryRun, call.Aborted());
     }
 
+    private static Task<long> RevisionAsync(JobClient client, long? asOf, CancellationToken stop) => asOf switch
+    {
+        null => client.ReadRevisionAsync(stop),
+        < 1 => throw ApiException.Invalid("asOf must be at least 1."),
+        { } previewed => Task.FromResult(previewed),
+    };
+
     private static async Task<NodeAnswer> SendAsync(
-        JobClient client, InboxChange change, bool? dryRun, CancellationToken stop)
+        JobClient client, InboxChange change, bool isPreviewed, bool? dryRun, CancellationToken stop)
     {
         string? entry = change.Key;
         if (change.IsKeyUnknown)
@@ -63,13 +81,18 @@ internal static class InboxRoutes
 
         if (dryRun is true)
         {
-            return NodeAnswer.Preview(change.Effect);
+            return NodeAnswer.Preview(change.Effect) with { AsOf = change.AsOf };
         }
 
         int count = await change.SendAsync(client, stop);
-        return entry is not null && count == 0
-            ? throw ApiException.Missing("dead letter", entry)
-            : new NodeAnswer("done", change.OutcomeOf(count));
+        if (entry is not null && count == 0)
+        {
+            throw ApiException.Missing("dead letter", entry);
+        }
+
+        bool mayHaveNewer = isPreviewed && change.Order is not InboxOrder.RetryNow && count < change.Count;
+        string note = mayHaveNewer ? " Dead letters that are newer than the preview are left alone." : "";
+        return new NodeAnswer("done", change.OutcomeOf(count) + note);
     }
 
     private static async Task<InboxStatus> FindAsync(JobClient client, string kind, string id, CancellationToken stop)

@@ -27,7 +27,11 @@ internal static class StoreRoutes
             ?? throw ApiException.Missing("endpoint", "of etcd's leader among those of the client");
         if (dryRun is true)
         {
-            return NodeAnswer.Preview($"{target.Name} becomes the leader of etcd; writes pause briefly.");
+            bool answers = store.Endpoints.Any(one => target.Id.Equals(one.Status?.Member, StringComparison.Ordinal));
+            return NodeAnswer.Preview(answers
+                ? $"{target.Name} becomes the leader of etcd; writes pause briefly."
+                : $"{target.Name} answers at none of the dashboard's endpoints. If it is down, writes pause and the "
+                    + "transfer fails. Otherwise it becomes the leader of etcd.");
         }
 
         await (await call.SubjectAsync()).Etcd.Maintenance.MoveLeaderAsync(

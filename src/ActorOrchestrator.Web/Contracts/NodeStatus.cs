@@ -76,6 +76,9 @@ internal sealed record NodeQuarantine(string Reactor, string Kind, string Name, 
 /// <param name="Text">For people.</param>
 internal sealed record NodeAnswer(string Outcome, string Text)
 {
+    [System.ComponentModel.Description("Of a preview: pass it as asOf, so that newer dead letters are left alone.")]
+    public long? AsOf { get; init; }
+
     /// <summary>Whether nothing was done.</summary>
     internal bool IsPreview { get; private init; }
 

@@ -117,6 +117,7 @@ internal sealed class KeyStore(Subject subject)
         string what = (old, value) switch
         {
             (null, null) => throw ApiException.Missing("key", name),
+            (not null, not null) when expected == 0 => throw new ApiException("AO-API-9507", $"{name} already exists."),
             _ when (expected ?? found) != found => throw Changed(name),
             (_, null) => "is deleted",
             (null, _) => FormattableString.Invariant($"is created with {value.Length} bytes"),

@@ -24,6 +24,9 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     // An import waits for hundreds of replies at once.
     private readonly SharedReadClient _reads = new(inboxes.Etcd, inboxes.Continuations);
 
+    /// <inheritdoc cref="DeadLetterRepair.AsOf"/>
+    public long AsOf { get; init; }
+
     private EntityKeys Keys => store.Keys;
 
     public Task<bool> DeleteAsync(string entity, CancellationToken cancel) =>
@@ -69,7 +72,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
                 .ConfigureAwait(false);
     }
 
-    /// <summary>Ends the backoff of failing commands, and for one entity also that of its reminders.</summary>
+    /// <summary>Ends the backoff of failing commands and reminders.</summary>
     public Task<int> RetryNowAsync(string? entity, CancellationToken cancel) =>
         JobClient.Guarded(mayWrite: true, () => EndBackoffAsync(entity, cancel));
 
@@ -77,6 +80,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         new(inboxes, _sender, Keys.Address, range => inboxes.Etcd.Kv.RangeAsync(range, default, cancel).AsTask())
         {
             KeyPrefix = entity is null ? "" : EntityInboxKeys.KeyPrefixOf(entity),
+            AsOf = AsOf,
             OnDiscarded = entry => releasesNames ? ReleaseNameAsync(entry, cancel) : Task.CompletedTask,
         };
 
@@ -95,7 +99,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
 
     private async Task<int> EndBackoffAsync(string? entity, CancellationToken cancel)
     {
-        int retried = entity is null ? 0 : await RetryRemindersAsync(entity, cancel).ConfigureAwait(false);
+        int retried = await RetryRemindersAsync(entity, cancel).ConfigureAwait(false);
         KeyRange commands = entity is null
             ? Keys.Inbox.Entries(Keys.Address, InboxKeys.Commands)
             : Keys.Entries(InboxKeys.Commands, entity);
@@ -115,19 +119,40 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         return retried + failing.Count;
     }
 
-    // If the partition moves one too, the entity's key makes it skip the second copy.
-    private async Task<int> RetryRemindersAsync(string entity, CancellationToken cancel)
+    // A reminder that fails again returns to the range, so all are found before the first one is retried.
+    private async Task<List<KeyValue>> FindFailingRemindersAsync(CancellationToken cancel)
+    {
+        List<KeyValue> failing = [];
+        var all = KeyRange.Prefix(Keys.AllReminders);
+        await foreach (RangePage page in inboxes.Etcd.Kv.RangePagesAsync(all, null, cancel).ConfigureAwait(false))
+        {
+            failing.AddRange(page.Kvs.Where(stored => Keys.ReminderOf(stored).Header?.RetryAt is not null));
+        }
+
+        return failing;
+    }
+
+    private async Task<List<KeyValue>> ReadRemindersAsync(string entity, CancellationToken cancel)
     {
         (EntityRecord record, int? partition) = await store.ReadRecordAsync(entity, cancel).ConfigureAwait(false);
         RangeResponse[] read =
             await store.ReadAsync(store.ReminderReads(record, partition), cancel).ConfigureAwait(false);
+        return [.. read.SelectMany(range => range.Kvs)];
+    }
+
+    // If the partition moves one too, the entity's key makes it skip the second copy.
+    private async Task<int> RetryRemindersAsync(string? entity, CancellationToken cancel)
+    {
+        Task<List<KeyValue>> reading =
+            entity is null ? FindFailingRemindersAsync(cancel) : ReadRemindersAsync(entity, cancel);
         int retried = 0;
-        foreach (KeyValue stored in read.SelectMany(range => range.Kvs))
+        foreach (KeyValue stored in await reading.ConfigureAwait(false))
         {
-            if (Redelivery.WithoutBackoff(Keys.ReminderOf(stored)) is { } ready)
+            if (Redelivery.WithoutBackoff(Keys.ReminderOf(stored)) is { Header.Entity: { } owner } ready)
             {
+                cancel.ThrowIfCancellationRequested();
                 var waiting = KeyRange.Single(stored.Key);
-                string entry = Keys.Entry(InboxKeys.CommandName(EntityHash.Of(entity), ready.Stamp));
+                string entry = Keys.Entry(InboxKeys.CommandName(EntityHash.Of(owner), ready.Stamp));
                 await new EtcdCommitStore(inboxes.Etcd).TxnAsync(new()
                 {
                     Compare = { Guard.ModRevision(waiting).EqualTo(stored.ModRevision) },

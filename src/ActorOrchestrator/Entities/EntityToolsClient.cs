@@ -1,3 +1,6 @@
+using ActorOrchestrator.Etcd.Protocol;
+using Google.Protobuf;
+
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Lets tools treat the inboxes of jobs and of entities alike. The name of the kind tells them apart.
@@ -8,6 +11,15 @@ internal static class EntityToolsClient
     public static Task<SortedDictionary<string, int>> ListEntityKindsAsync(
         this JobClient jobs, CancellationToken cancel) => JobClient.Guarded(
             mayWrite: false, () => EntityStoreClient.ListKindsAsync(jobs.Inboxes.Etcd, jobs.Inboxes.Keys, cancel));
+
+    /// <summary>The current revision of etcd.</summary>
+    public static Task<long> ReadRevisionAsync(this JobClient jobs, CancellationToken cancel) =>
+        JobClient.Guarded(mayWrite: false, async () =>
+        {
+            var any = new RangeRequest { Key = ByteString.CopyFromUtf8(jobs.Inboxes.Keys.Root), CountOnly = true };
+            RangeResponse read = await jobs.Inboxes.Etcd.Kv.RangeAsync(any, default, cancel).ConfigureAwait(false);
+            return read.Header.Revision;
+        });
 
     /// <returns>Null unless it is a kind of entities.</returns>
     public static async Task<EntityStoreClient?> FindEntitiesAsync(

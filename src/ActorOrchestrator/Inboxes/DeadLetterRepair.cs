@@ -19,6 +19,9 @@ internal sealed class DeadLetterRepair(
     /// <summary>Without a key, only the dead letters whose keys begin like this are changed.</summary>
     public string KeyPrefix { get; init; } = "";
 
+    /// <summary>Without a key, only the dead letters that existed at this revision are changed; 0 for all.</summary>
+    public long AsOf { get; init; }
+
     /// <summary>Called for each dead letter that was discarded.</summary>
     public Func<StoredMessage, Task> OnDiscarded { get; init; } = static _ => Task.CompletedTask;
 
@@ -77,6 +80,7 @@ internal sealed class DeadLetterRepair(
             ? sender.Keys.Entries(path, InboxKeys.DeadLetterName(KeyPrefix))
             : KeyRange.Single(sender.Keys.Entry(path, InboxKeys.DeadLetterName(key)));
         var next = new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = DeadLettersAtOnce };
+        next.MaxCreateRevision = key is null ? AsOf : 0;
         int changed = 0;
         while (true)
         {

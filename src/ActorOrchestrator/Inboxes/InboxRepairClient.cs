@@ -17,6 +17,9 @@ internal sealed class InboxRepairClient(InboxClient inboxes, IEtcdClient etcd, I
     // A second attempt could not tell whether the first one, or the job, has removed the entry.
     private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
 
+    /// <inheritdoc cref="DeadLetterRepair.AsOf"/>
+    public long AsOf { get; init; }
+
     /// <summary>Without its reminder, a schedule would look healthy and never run.</summary>
     /// <exception cref="JobException">The job is a schedule.</exception>
     public static void RequireCancellableReminders(JobAddress path)
@@ -96,7 +99,7 @@ internal sealed class InboxRepairClient(InboxClient inboxes, IEtcdClient etcd, I
     };
 
     private DeadLetterRepair DeadLettersOf(JobAddress path, CancellationToken cancel) =>
-        new(inboxes, inboxes.Sender, path, range => ReadAsync(path, range, cancel));
+        new(inboxes, inboxes.Sender, path, range => ReadAsync(path, range, cancel)) { AsOf = AsOf };
 
     private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(layout.Inbox, kv);
 

@@ -16,12 +16,19 @@ internal sealed class EntityDelete() : OneJobVerb(
     {
         (string kind, string id) = NameOf(call.Arguments);
         EntityStoreClient entities = await FindEntitiesAsync(call, etcd, jobs, kind, stop);
-        if (!await call.ConfirmAsync(ReportOf(kind, id, "preview", EntityRoutes.DeletionOf(kind, id)), stop))
+        EntityDeletion deletion = await EntityDeletion.ReadAsync(entities, id, stop);
+        if (deletion.Refusal is { } why)
+        {
+            throw new CliException(
+                EntityDeletion.RefusalCode, why, "Run `ao inbox show`, then `ao inbox discard --key`.");
+        }
+
+        if (!await call.ConfirmAsync(ReportOf(kind, id, "preview", deletion.Effect), stop))
         {
             return ExitCodes.Done;
         }
 
-        string done = EntityRoutes.OutcomeOf(kind, id, await entities.Repairs.DeleteAsync(id, stop));
+        string done = deletion.OutcomeOf(await entities.Repairs.DeleteAsync(id, stop));
         return call.Print(ReportOf(kind, id, "done", done) with { Sentence = Line(done) });
     }
 }

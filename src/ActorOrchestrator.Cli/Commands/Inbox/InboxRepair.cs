@@ -85,10 +85,15 @@ internal sealed class InboxRepair : OneJobVerb
         }
 
         InboxOrder order = isNow ? InboxOrder.RetryNow : _order;
+        long asOf = await jobs.ReadRevisionAsync(stop);
         if (!isForKind)
         {
             InboxStatus inbox = await FindInboxAsync(call, etcd, jobs, stop);
-            return new InboxChange(inbox.Kind, inbox.Id, [inbox], order, key);
+            return new InboxChange(inbox.Kind, inbox.Id, [inbox], order, key)
+            {
+                AsOf = asOf,
+                IsForEntities = await jobs.FindEntitiesAsync(inbox.Kind, stop) is not null,
+            };
         }
 
         if (key is not null || KindAlone(call.Arguments) is not { } kind)
@@ -102,6 +107,10 @@ internal sealed class InboxRepair : OneJobVerb
             await RequireKindAsync(call, etcd, jobs, kind, stop);
         }
 
-        return new InboxChange(kind, Id: null, inboxes, order, Key: null);
+        return new InboxChange(kind, Id: null, inboxes, order, Key: null)
+        {
+            AsOf = asOf,
+            IsForEntities = await jobs.FindEntitiesAsync(kind, stop) is not null,
+        };
     }
 }

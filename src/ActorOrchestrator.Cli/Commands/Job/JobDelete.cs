@@ -20,13 +20,21 @@ internal sealed class JobDelete : OneJobVerb
     {
         JobStatus job = await FindAsync(call, etcd, jobs, stop);
         string effect = $"{job.Name()} is stopped, and its value, checkpoint and inbox are removed permanently.";
-        if (!await call.ConfirmAsync(ReportOf(job, "preview", effect + await DescribeInboxAsync("has")), stop))
+        InboxStatus? inbox = await jobs.GetInboxAsync(job.Kind, job.Id, stop);
+        InboxStatus? shown;
+        do
         {
-            return ExitCodes.Done;
-        }
+            shown = inbox;
+            if (!await call.ConfirmAsync(ReportOf(job, "preview", effect + Describe(shown, "has")), stop))
+            {
+                return ExitCodes.Done;
+            }
 
-        // More may have arrived while the operator was being asked.
-        string dropped = await DescribeInboxAsync("had");
+            // More may have arrived while the operator was being asked.
+            inbox = await jobs.GetInboxAsync(job.Kind, job.Id, stop);
+        }
+        while (!call.Settings.Yes && SizeOf(inbox) > SizeOf(shown));
+
         try
         {
             await jobs.DeleteAsync(job.Kind, job.Id, call.Shell.Time, call.Settings.Timeout, stop);
@@ -38,12 +46,13 @@ internal sealed class JobDelete : OneJobVerb
                 "Run `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 
-        string done = $"{job.Name()} is deleted.{dropped}";
+        string done = $"{job.Name()} is deleted.{Describe(inbox, "had")}";
         return call.Print(ReportOf(job, "done", done) with { Sentence = Line(done) });
-
-        async Task<string> DescribeInboxAsync(string verb) =>
-            await jobs.GetInboxAsync(job.Kind, job.Id, stop) is { Entries.IsEmpty: false } inbox
-                ? $" Its inbox {verb} {InboxShow.CountsOf(inbox)}."
-                : "";
     }
+
+    private static long SizeOf(InboxStatus? inbox) =>
+        inbox is null ? 0 : inbox.DeadLetters + inbox.Commands + inbox.Reminders;
+
+    private static string Describe(InboxStatus? inbox, string verb) =>
+        inbox is { Entries.IsEmpty: false } ? $" Its inbox {verb} {InboxShow.CountsOf(inbox)}." : "";
 }

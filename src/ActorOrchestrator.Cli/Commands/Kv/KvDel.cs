@@ -25,27 +25,40 @@ internal sealed class KvDel : Verb, IOperation
     {
         KeyRange keys = _keys.Read(call.Arguments);
         await using IEtcdClient etcd = call.Connect();
-        if (!call.Settings.Yes || call.Settings.DryRun)
+        RequestOp delete = ToOperation(call.Arguments);
+        DeleteRangeResponse? deleted = call.Settings is { Yes: true, DryRun: false }
+            ? await etcd.Kv.DeleteRangeAsync(delete.RequestDeleteRange, cancellationToken: stop)
+            : null;
+        while (deleted is null)
         {
             RangeResponse found = await etcd.Kv.RangeAsync(
                 new RangeRequest { Key = keys.Key, RangeEnd = keys.End, Limit = Limits.PreviewedKeys },
                 cancellationToken: stop);
-            if (found.Count > 0 && !await call.ConfirmAsync(Preview(found), stop))
+            if (found.Count == 0)
+            {
+                deleted = new DeleteRangeResponse { Header = found.Header };
+                break;
+            }
+
+            if (!await call.ConfirmAsync(Preview(found), stop))
             {
                 return ExitCodes.Done;
             }
+
+            // A key that was created while the user was being asked is not among those that were shown.
+            TxnResponse answer = await Txn.When(Guard.CreateRevision(keys).LessThan(found.Header.Revision + 1))
+                .Then(delete).CommitAsync(etcd.Kv, cancellationToken: stop);
+            if (answer.Succeeded)
+            {
+                deleted = answer.Responses[0].ResponseDeleteRange;
+                deleted.Header = answer.Header;
+            }
+            else
+            {
+                call.Progress("Nothing was deleted, because more keys have been created meanwhile.");
+            }
         }
 
-        DeleteRangeResponse deleted = call.Settings.DryRun
-            ? new DeleteRangeResponse()
-            : await etcd.Kv.DeleteRangeAsync(
-                new DeleteRangeRequest
-                {
-                    Key = keys.Key,
-                    RangeEnd = keys.End,
-                    PrevKv = call.Arguments.GetValue(_previous),
-                },
-                cancellationToken: stop);
         string sentence = deleted.Deleted == 0
             ? $"Nothing found: {KeyArguments.Text(keys)}."
             : $"{Count(deleted.Deleted)} deleted.";

@@ -41,6 +41,7 @@ internal static class Parameters
     public static string? Meaning(string name, IEnumerable<IWebModule> modules) => name switch
     {
         "after" => "Only events or entities after this id. The header Last-Event-ID does the same for a stream.",
+        "asOf" => "From the preview. Dead letters that have arrived since then are left alone.",
         "code" => "Such as AO-API-9501.",
         "dueAt" => "The due time of the failed run to retry. The default is the run that failed last.",
         "dryRun" => "If true, reports what would happen without changing anything.",

@@ -94,6 +94,7 @@ export interface NodeEvent {
 export interface NodeAnswer {
   outcome: string
   text: string
+  asOf: number | null
 }
 
 export interface NodeQuarantine {

@@ -18,13 +18,14 @@ const textOf = (one: KeyRevision) =>
 const isEditable = (one: KeyRevision) => !(one.isBinary || one.isCut || one.isMasked || one.value.includes('\r'))
 
 /** Asks for a value. It is put only if the key has not changed since it was shown. */
-export function edit(key: string, old?: KeyRevision) {
+export function edit(key: string, old?: KeyRevision, value = old?.value) {
   const submit = (event: SubmitEvent) => {
     event.preventDefault()
     const field = (name: string) =>
       ((event.target as HTMLFormElement).elements.namedItem(name) as HTMLInputElement).value
-    const route = withQuery('keys/value', { key: field('key'), expect: old?.revision ?? 0 })
-    confirm({ label: 'Put', of: field('key'), route, method: 'PUT', body: field('value') })
+    const [name, body] = [field('key'), field('value')]
+    const route = withQuery('keys/value', { key: name, expect: old?.revision ?? 0 })
+    confirm({ label: 'Put', of: name, route, method: 'PUT', body, edit: () => edit(name, old, body) })
   }
   openDialog(
     old ? 'Edit a key' : 'New key',
@@ -33,7 +34,7 @@ export function edit(key: string, old?: KeyRevision) {
         Key <input name="key" defaultValue={key} readOnly={!!old} required spellcheck={false} />
       </label>
       <label>
-        Value <textarea name="value" rows={10} defaultValue={old?.value} spellcheck={false} />
+        Value <textarea name="value" rows={10} defaultValue={value} spellcheck={false} />
       </label>
       <button type="submit" class="primary">
         Preview

@@ -14,6 +14,8 @@ export interface Order {
   body?: string
   /** Whether it cannot be taken back. */
   isFinal?: boolean
+  /** Returns to the form that has made it, with what was typed there. */
+  edit?: () => void
 }
 
 /** Shows what a command would do, and sends it when that is confirmed. */
@@ -27,40 +29,56 @@ export const Command = (order: Order) =>
     </button>
   ) : null
 
+// What the preview says must still hold when the command is sent. Dead letters can arrive at any moment, so their
+// preview names a revision, and the server leaves newer ones alone. Any other preview is read again, and compared.
 function Confirmation({ order }: { order: Order }) {
   const [answer, setAnswer] = useState<NodeAnswer>()
   const [error, setError] = useState<ApiError>()
-  const [isSent, setSent] = useState(false)
-  const send = async (dryRun?: true) => {
-    setSent(!dryRun)
-    try {
-      setAnswer(await call(withQuery(order.route, { dryRun }), { method: order.method ?? 'POST', body: order.body }))
-    } catch (thrown) {
-      setError(errorOf(thrown))
-    }
-    refresh()
+  const [step, setStep] = useState<'asking' | 'checking' | 'askingAgain' | 'sent'>('asking')
+  const request = (query: { dryRun?: true; asOf?: number | null }) =>
+    call<NodeAnswer>(withQuery(order.route, query), { method: order.method ?? 'POST', body: order.body })
+  const show = (answered: Promise<NodeAnswer>) =>
+    answered.then(setAnswer, (thrown) => setError(errorOf(thrown))).finally(refresh)
+  const send = async (preview: NodeAnswer) => {
+    setStep('checking')
+    const current = preview.asOf ? preview : await request({ dryRun: true })
+    const holds = current.text === preview.text
+    setStep(holds ? 'sent' : 'askingAgain')
+    return holds ? request({ asOf: preview.asOf }) : current
   }
-  useEffect(() => void send(true), [order])
+  useEffect(() => void show(request({ dryRun: true })), [order])
   const isPreview = answer?.outcome === 'preview'
+  const isBusy = step === 'checking' || step === 'sent'
 
   return (
     <>
       {isPreview && !error && <p class="muted">Nothing has been changed yet. If you confirm:</p>}
       <div role="status">
+        {step === 'askingAgain' && <p class="notice warn">The preview has changed. Check it, and confirm again.</p>}
         {error ? (
           <p class="notice bad">
             <b>{error.message}</b>{' '}
             {error.problem
               ? `${error.problem.workaround} (${error.problem.code})`
-              : isSent && 'The command may or may not have been executed.'}
+              : step === 'sent' && 'The command may or may not have been executed.'}
           </p>
         ) : (
           <p class={answer && !isPreview ? 'notice good' : 'text'}>{answer?.text ?? 'Loading preview…'}</p>
         )}
       </div>
       {isPreview && !error && (
-        <button type="button" class={order.isFinal ? 'danger' : 'primary'} disabled={isSent} onClick={() => send()}>
-          {isSent ? 'Working…' : order.label}
+        <button
+          type="button"
+          class={order.isFinal ? 'danger' : 'primary'}
+          disabled={isBusy}
+          onClick={() => show(send(answer))}
+        >
+          {isBusy ? 'Working…' : order.label}
+        </button>
+      )}
+      {error && order.edit && (
+        <button type="button" onClick={order.edit}>
+          Edit again
         </button>
       )}
     </>

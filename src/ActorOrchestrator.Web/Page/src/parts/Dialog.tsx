@@ -13,6 +13,11 @@ export function Dialog() {
   const element = useRef<HTMLDialogElement>(null)
   const content = shown.value
   useLayoutEffect(() => content && element.current?.showModal(), [content])
+  useLayoutEffect(() => {
+    const close = () => element.current?.close()
+    addEventListener('hashchange', close)
+    return () => removeEventListener('hashchange', close)
+  }, [])
   const closed = () => {
     if (!element.current?.open) shown.value = undefined
   }
