@@ -13,13 +13,19 @@ internal static class FeedRoutes
     public static void Map(RouteGroupBuilder feeds)
     {
         feeds.MapGet("", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
-                (await call.LookAsync()).Feeds.Fresh, one => [one.Feed, one.State, one.Health, one.Capture],
+                await FeedsAsync(call), one => [one.Feed, one.State, one.Health, one.Status, one.Capture, one.Reason],
                 one => (int)one.Health))
             .WithSummary("All changefeeds and their status.");
         feeds.MapGet("/{feed}", async ([AsParameters] ClusterCall call, string feed) =>
-            ClusterCall.Find((await call.LookAsync()).Feeds.Fresh, one => one.Feed, feed, "changefeed"))
+            ClusterCall.Find(await FeedsAsync(call), one => one.Feed, feed, "changefeed"))
             .WithSummary("One changefeed and its status.");
         feeds.MapPost("/{feed}/{order}", CommandAsync).WithSummary("Pauses, resumes or removes a changefeed.");
+    }
+
+    private static async Task<IEnumerable<ChangefeedInfo>> FeedsAsync(ClusterCall call)
+    {
+        Look look = await call.LookAsync();
+        return look.Feeds.Fresh.Select(feed => feed.WithStatus(look));
     }
 
     private static async Task<NodeAnswer> CommandAsync(

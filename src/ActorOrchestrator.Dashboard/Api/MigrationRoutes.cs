@@ -27,16 +27,24 @@ internal static class MigrationRoutes
             .WithSummary("Which workers may serve a source, and why others may not.");
         api.MapGet("/workers", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
                 (await call.MigrationAsync()).Picture.View.Workers.Select(MigrationViews.Of),
-                one => [one.Worker, one.Stage, .. one.Sources], one => one.Stage is WorkerStage.Offline ? 0 : 1))
+                TextsOf, one => one.Stage is WorkerStage.Offline ? 0 : 1))
             .WithSummary("All workers, and what they serve.");
         api.MapGet("/rebalance", RebalanceAsync).WithSummary("The moves that would even out the load on workers.");
         api.MapGet("/locks", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
-                (await call.MigrationAsync()).Locks, one => [one.Lock, .. one.Waits.SelectMany(wait => wait.Ddls)],
-                one => one.IsStuck || one.HasConflict ? 0 : 1))
+                (await call.MigrationAsync()).Locks, TextsOf, one => one.IsStuck || one.HasConflict ? 0 : 1))
             .WithSummary("Schema changes that wait, with their steps or their columns.");
         api.MapGet("/operations", OperationsAsync).WithSummary("Commands that take several steps.");
         api.MapGet("/journal", JournalAsync).WithSummary("The last 1,000 decisions of leaders, oldest first.");
     }
+
+    private static IEnumerable<object?> TextsOf(LockInfo one) =>
+    [
+        one.Lock, one.Status, one.Mode, .. one.WaitsFor, .. one.Sources.Select(source => source.Source),
+        .. one.Waits.SelectMany(wait => wait.Ddls.Add(wait.Reason)),
+    ];
+
+    private static IEnumerable<object?> TextsOf(WorkerInfo one) =>
+        [one.Worker, one.Stage, one.IsDraining ? "draining" : null, one.IsCordoned ? "cordoned" : null, .. one.Sources];
 
     private static async Task<ImmutableArray<PlacementInfo>> PlacementAsync(
         [AsParameters] ClusterCall call, string source)

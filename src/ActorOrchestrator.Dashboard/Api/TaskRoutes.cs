@@ -24,7 +24,7 @@ internal static class TaskRoutes
         }).WithSummary("The file of one task, and its errors with their times.");
         tasks.MapGet("/{task}/subtasks", async (
             [AsParameters] ClusterCall call, [AsParameters] Paging page, string task) => page.Of(
-                ClusterCall.Find((await call.MigrationAsync()).Tasks, one => one.Task, task, "task").Subtasks,
+                ClusterCall.Find(await TasksAsync(call), one => one.Task, task, "task").Subtasks,
                 TextsOf, one => (int)one.Health))
             .WithSummary("The progress of one task on each source.");
         tasks.MapGet("/{task}/tables", ([AsParameters] ClusterCall call, string task) => TablesAsync(call, task, visit))
@@ -32,19 +32,26 @@ internal static class TaskRoutes
     }
 
     private static IEnumerable<object?> TextsOf(SubtaskInfo one) =>
-        [one.Task, one.Source, one.Worker, one.Stage, one.Health, one.Reason];
+        [one.Task, one.Source, one.Worker, one.Stage, one.Health, one.Status, one.Reason];
+
+    private static async Task<IEnumerable<TaskInfo>> TasksAsync(ClusterCall call)
+    {
+        Look look = await call.LookAsync();
+        return (await call.MigrationAsync()).Tasks.Select(task => task.WithStatus(look));
+    }
 
     private static async Task<ImmutableArray<TaskInfo>> ListAsync(
         [AsParameters] ClusterCall call, [AsParameters] Paging page)
     {
         ImmutableArray<TaskInfo> tasks = page.Of(
-            (await call.MigrationAsync()).Tasks, one => [one.Task, .. one.Subtasks.SelectMany(TextsOf)],
+            await TasksAsync(call), one => [one.Task, one.Status, .. one.Subtasks.SelectMany(TextsOf)],
             one => one.Task.Equals(page.Search, StringComparison.Ordinal) ? -1 : (int)one.Health);
         return page.Limit is null ? tasks : [.. tasks.Select(task => task with { Subtasks = Worst(task) })];
 
+        // The search has chosen the task. It only orders the task's own rows.
         ImmutableArray<SubtaskInfo> Worst(TaskInfo task) =>
         [
-            .. task.Subtasks.Where(one => page.Matches(TextsOf(one))).OrderBy(one => one.Health)
+            .. task.Subtasks.OrderByDescending(one => page.Matches(TextsOf(one))).ThenBy(one => one.Health)
                 .Take(SubtasksOfPagedTask),
         ];
     }

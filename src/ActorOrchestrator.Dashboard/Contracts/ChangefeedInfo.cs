@@ -22,4 +22,7 @@ internal sealed record ChangefeedInfo(
     [Description("The database server that it reads or has read last.")] string? Host)
 {
     public HealthState Health { get; init; }
+
+    [Description("Its state in the words of the dashboard.")]
+    public string Status { get; init; } = "";
 }

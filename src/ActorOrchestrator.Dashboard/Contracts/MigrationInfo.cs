@@ -53,7 +53,17 @@ internal sealed record TaskInfo(
     [Description("The highest of its subtasks.")] TimeSpan? Delay,
     long Rows,
     double RowsPerSecond,
-    [Description("The last result of ao task verify; null if there is none.")] VerifyInfo? Verify);
+    [Description("The last result of ao task verify; null if there is none.")] VerifyInfo? Verify)
+{
+    [Description("Its state in the words of the dashboard.")]
+    public string Status { get; init; } = "";
+
+    [Description("Whether a subtask runs, or would run if it had a worker.")]
+    public bool CanPause { get; init; }
+
+    [Description("Whether a subtask is paused, by an operator or by an error.")]
+    public bool CanResume { get; init; }
+}
 
 /// <summary>How the target of a task compared with its sources.</summary>
 internal sealed record VerifyInfo(
@@ -93,7 +103,11 @@ internal sealed record SubtaskInfo(
     ImmutableArray<string> Warnings,
     HealthState Health,
     [Description("Since when it fails or waits.")] DateTimeOffset? Since,
-    [Description("When it is tried again; null unless it is retrying.")] DateTimeOffset? NextTry);
+    [Description("When it is tried again; null unless it is retrying.")] DateTimeOffset? NextTry)
+{
+    [Description("Its state in the words of the dashboard.")]
+    public string Status { get; init; } = "";
+}
 
 /// <summary>A command of several steps.</summary>
 internal sealed record OperationInfo(
@@ -132,7 +146,11 @@ internal sealed record LockInfo(
     ImmutableArray<LockWait> Waits,
     [Description("Empty for an optimistic lock.")] ImmutableArray<LockStep> Steps,
     [Description("Empty for an optimistic lock.")] ImmutableArray<LockSource> Sources,
-    [Description("Null for a pessimistic lock.")] LockGrid? Grid);
+    [Description("Null for a pessimistic lock.")] LockGrid? Grid)
+{
+    [Description("Its state in the words of the dashboard.")]
+    public string Status => Views.StatusWords.Of(this);
+}
 
 /// <summary>What waits in a lock, and why.</summary>
 internal sealed record LockWait(

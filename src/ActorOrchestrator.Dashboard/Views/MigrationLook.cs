@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
 using static ActorOrchestrator.Dashboard.Views.News;
 
 namespace ActorOrchestrator.Dashboard.Views;
@@ -58,8 +59,12 @@ internal sealed record MigrationLook(
         _ => $"is {Word(subtask.Stage)}",
     };
 
-    private static NodeEvent? OfLock(LockInfo? old, LockInfo? now) => (old, now) switch
+    private bool IsStopped(string task) =>
+        !Tasks.Any(one => one.Task.Equals(task, StringComparison.Ordinal) && one.State is not TaskState.Removing);
+
+    private NodeEvent? OfLock(LockInfo? old, LockInfo? now) => (old, now) switch
     {
+        ({ } one, null) when IsStopped(one.Task) => Told("lock", "", $"Lock {one.Lock} was removed with its task."),
         ({ } one, null) => Told("lock", "", $"Lock {one.Lock} was resolved."),
         (_, { } one) when !one.State.Equals(old?.State, StringComparison.Ordinal) =>
             Told("lock", "", $"Lock {one.Lock}: {one.Waits[0].Reason}"),

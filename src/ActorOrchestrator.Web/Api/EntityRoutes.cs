@@ -11,11 +11,14 @@ internal static class EntityRoutes
 {
     private const int DefaultPageSize = 50;
     private const int MaxPageSize = 10_000;
+    private const int MaxOffset = 100_000;
 
     public static void Map(RouteGroupBuilder entities)
     {
         entities.MapGet("", ListKindsAsync).WithSummary("The kinds of entities, and what waits for them.");
         entities.MapGet("/ids", ListAsync).WithSummary("A page of the ids of one kind.");
+        entities.MapGet("/backlog", ListBacklogAsync)
+            .WithSummary("A page of the entities of one kind that have dead letters, errors or waiting commands.");
         entities.MapGet("/status", ShowAsync).WithSummary("The state and the partition of one entity.");
         entities.MapDelete("", DeleteAsync).WithSummary("Deletes the state and the reminders of one entity.");
     }
@@ -38,17 +41,31 @@ internal static class EntityRoutes
         await ReadKindsAsync((await call.SubjectAsync()).Jobs(), call.Aborted());
 
     private static async Task<EntityPage> ListAsync(
-        [AsParameters] ClusterCall call, string kind, string? after, int? limit)
+        [AsParameters] ClusterCall call, string kind, string? after, [AsParameters] Paging paging)
     {
-        if (limit is < 1 or > MaxPageSize)
-        {
-            throw ApiException.Invalid($"limit must be 1 to {MaxPageSize}.");
-        }
-
+        (int offset, int limit) = BoundsOf(paging);
+        string prefix = paging.Search ?? "";
         EntityStoreClient entities = await FindAsync(call, kind);
-        ImmutableArray<string> ids = await entities.ListPageAsync(limit ?? DefaultPageSize, after, call.Aborted());
-        return new EntityPage(ids, await entities.CountAsync(after, call.Aborted()));
+        ImmutableArray<string> ids = await entities.ListPageAsync(prefix, offset + limit, after, call.Aborted());
+        long total = await entities.CountAsync(prefix, after, call.Aborted());
+        paging.SetTotal(total);
+        return new EntityPage([.. ids.Skip(offset)], Math.Max(0, total - offset));
     }
+
+    private static async Task<ImmutableArray<EntityExample>> ListBacklogAsync(
+        [AsParameters] ClusterCall call, string kind, [AsParameters] Paging paging)
+    {
+        (int offset, int limit) = BoundsOf(paging);
+        var backlog = new BacklogPageClient((await call.SubjectAsync()).Etcd, await FindAsync(call, kind));
+        (List<LateEntity> page, int total) = await backlog.ReadAsync(paging.Search, offset, limit, call.Aborted());
+        paging.SetTotal(total);
+        return [.. page.Select(one => new EntityExample(one.Id, one.Since, one.Error))];
+    }
+
+    private static (int Offset, int Limit) BoundsOf(Paging paging) =>
+        paging.Limit is < 1 or > MaxPageSize || paging.Offset is < 0 or > MaxOffset
+            ? throw ApiException.Invalid($"limit must be 1 to {MaxPageSize}, and offset 0 to {MaxOffset}.")
+            : (paging.Offset ?? 0, paging.Limit ?? DefaultPageSize);
 
     private static async Task<EntityDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
     {
@@ -57,8 +74,8 @@ internal static class EntityRoutes
         JobClient jobs = (await call.SubjectAsync()).Jobs();
         JobStatus? job =
             entity.PartitionId is { } number ? await jobs.GetStatusAsync(kind, number, call.Aborted()) : null;
-        return new EntityDetail(
-            KeyValues.OfJob(entity.State), job is null ? null : JobInfo.Of(job, inbox: null, await call.LookAsync()));
+        JobInfo? partition = job is null ? null : JobInfo.Of(job, inbox: null, await call.LookAsync());
+        return new EntityDetail(KeyValues.OfJob(entity.State), partition, entity.Exists);
     }
 
     private static async Task<NodeAnswer> DeleteAsync(

@@ -31,7 +31,7 @@ internal sealed record Paging(HttpContext Http, string? Search, int? Offset, int
         }
     }
 
-    public void SetTotal(int matches) =>
+    public void SetTotal(long matches) =>
         Http.Response.Headers[TotalHeader] = matches.ToString(CultureInfo.InvariantCulture);
 
     public bool Matches(IEnumerable<object?> texts) =>

@@ -35,6 +35,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(JobDetail))]
 [JsonSerializable(typeof(InboxInfo))]
 [JsonSerializable(typeof(ImmutableArray<EntityKindInfo>))]
+[JsonSerializable(typeof(ImmutableArray<EntityExample>))]
 [JsonSerializable(typeof(EntityPage))]
 [JsonSerializable(typeof(EntityDetail))]
 [JsonSerializable(typeof(ImmutableArray<ScheduleInfo>))]

@@ -22,4 +22,5 @@ internal sealed record EntityPage(
 /// <summary>One entity. The routes of inboxes show and change its messages.</summary>
 internal sealed record EntityDetail(
     [Description("Null if it has no state.")] JobText? State,
-    [Description("The job that runs it; null if there is none.")] JobInfo? Partition);
+    [Description("The job that runs it; null if there is none.")] JobInfo? Partition,
+    [Description("Whether it has a state or a message.")] bool Exists);

@@ -39,14 +39,17 @@ internal sealed record InboxEntryInfo(
     [Description("When its current delivery began, if that takes long.")] DateTimeOffset? RunningSince,
     string? LastError,
     [Description("Whether its handler has saved, so that only a retry by its key delivers it again.")] bool IsSaved,
-    [Description("The first 2,000 characters of the message.")] JobText Body)
+    [Description("The first 2,000 characters of the message.")] JobText Body,
+    [Description("Of an entity's last failure, with its inner exceptions; null if it was not stored.")]
+    string? StackTrace)
 {
     // An open page polls up to 150 entries, and each message may have 64 KiB.
     private const int MaxBodyLength = 2_000;
 
     public static InboxEntryInfo Of(InboxEntry entry) => new(
         entry.Key, entry.State, entry.Type, entry.Id, entry.Name, entry.StoredAt, entry.DueAt, entry.Attempts,
-        entry.RetryAt, entry.RunningSince, entry.LastError, entry.IsSaved, KeyValues.OfJob(entry.Body, MaxBodyLength));
+        entry.RetryAt, entry.RunningSince, entry.LastError, entry.IsSaved, KeyValues.OfJob(entry.Body, MaxBodyLength),
+        entry.StackTrace);
 }
 
 /// <summary>What can be done with the entries of an inbox.</summary>

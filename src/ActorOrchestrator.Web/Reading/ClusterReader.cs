@@ -140,7 +140,11 @@ internal sealed class ClusterReader(
 
         (ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)[] told = await Task.WhenAll(
             new[] { _members, _companions }.OfType<MemberReader>().Select(one => one.AskAsync(members, before, stop)));
-        return ([.. told.SelectMany(one => one.Members)], [.. told.SelectMany(one => one.Events)]);
+
+        // The companion has an election of its own, whose terms are not those of this cluster.
+        IEnumerable<NodeEvent> ofCompanion =
+            told.Skip(1).SelectMany(one => one.Events).Where(one => !one.IsAboutLeader);
+        return ([.. told.SelectMany(one => one.Members)], [.. told[0].Events, .. ofCompanion]);
     }
 
     // A user of etcd who may read this root need not have the companion's, which is no fault of the cluster.

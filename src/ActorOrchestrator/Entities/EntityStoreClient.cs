@@ -60,27 +60,51 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     public Task<RangeResponse[]> ReadAsync(IEnumerable<RequestOp> reads, CancellationToken cancel) =>
         JobClient.Guarded(mayWrite: false, () => ReadAsync(inboxes.Etcd, reads, cancel));
 
-    public async Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel)
+    public Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel) =>
+        ListPageAsync(prefix: "", limit, after, cancel);
+
+    /// <summary>Lists the ids that begin with a prefix.</summary>
+    public async Task<ImmutableArray<string>> ListPageAsync(
+        string prefix, int limit, string? after, CancellationToken cancel)
     {
-        List<KeyValue> page =
-            await ReadPageAsync(_ids, Keys.Records, limit, IdText.Escape(after ?? ""), keysOnly: true, cancel)
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        var all = KeyRange.Prefix(Keys.Record(prefix));
+        List<KeyValue> page = await JobClient.Guarded(
+            mayWrite: false, () => _ids.ReadAsync(all, LastKeyIn(all, after), limit, keysOnly: true, cancel))
             .ConfigureAwait(false);
         return [.. page.Select(record => Keys.IdOf(record.Key))];
     }
 
     /// <summary>Counts the ids behind one, or all. etcd walks them all for it.</summary>
-    public async Task<long> CountAsync(string? after, CancellationToken cancel)
+    public Task<long> CountAsync(string? after, CancellationToken cancel) => CountAsync(prefix: "", after, cancel);
+
+    /// <summary>Counts only the ids that begin with a prefix.</summary>
+    public async Task<long> CountAsync(string prefix, string? after, CancellationToken cancel)
     {
-        var rest = KeyRange.Between(
-            ByteString.CopyFromUtf8($"{Keys.Record(after ?? "")}\0"), KeyRange.Prefix(Keys.Records).End);
+        var rest = KeyRange.Prefix(Keys.Record(prefix));
+        if (LastKeyIn(rest, after) is { } last)
+        {
+            var next = ByteString.CopyFrom([.. last.Span, 0]);
+            if (next.Span.SequenceCompareTo(rest.End.Span) >= 0)
+            {
+                return 0;
+            }
+
+            rest = KeyRange.Between(next, rest.End);
+        }
+
         return (await ReadAsync([TxnParts.Count(rest)], cancel).ConfigureAwait(false))[0].Count;
     }
 
     public async Task<ImmutableArray<InboxEntry>> ListDeadLettersAsync(
         int limit, string? after, CancellationToken cancel)
     {
-        List<KeyValue> page =
-            await ReadPageAsync(_deadLetters, Keys.Entry(InboxKeys.DeadLetters), limit, after, keysOnly: false, cancel)
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        string prefix = Keys.Entry(InboxKeys.DeadLetters);
+        ByteString? last = string.IsNullOrEmpty(after) ? null : ByteString.CopyFromUtf8(prefix + after);
+        List<KeyValue> page = await JobClient.Guarded(
+            mayWrite: false,
+            () => _deadLetters.ReadAsync(KeyRange.Prefix(prefix), last, limit, keysOnly: false, cancel))
             .ConfigureAwait(false);
         return [.. page.Select(dead => EntryOf(dead).ToEntry(InboxEntryState.DeadLetter))];
     }
@@ -165,15 +189,13 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
 
     public StoredMessage EntryOf(KeyValue entry) => StoredMessage.Of(Keys.Inbox, entry);
 
-    private static IEnumerable<LateEntity> LateEntitiesOf(RangeResponse reports) =>
+    public static IEnumerable<LateEntity> LateEntitiesOf(RangeResponse reports) =>
         reports.Kvs.SelectMany(report => PartitionReport.Decode(report.Value)?.Entities ?? []);
 
-    private static Task<List<KeyValue>> ReadPageAsync(
-        KeyPageClient pages, string prefix, int limit, string? after, bool keysOnly, CancellationToken cancel)
+    /// <returns>Null if the page begins with the range.</returns>
+    private ByteString? LastKeyIn(KeyRange range, string? after)
     {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        ByteString? last = string.IsNullOrEmpty(after) ? null : ByteString.CopyFromUtf8(prefix + after);
-        return JobClient.Guarded(
-            mayWrite: false, () => pages.ReadAsync(KeyRange.Prefix(prefix), last, limit, keysOnly, cancel));
+        var last = ByteString.CopyFromUtf8(Keys.Record(after ?? ""));
+        return string.IsNullOrEmpty(after) || last.Span.SequenceCompareTo(range.Key.Span) < 0 ? null : last;
     }
 }

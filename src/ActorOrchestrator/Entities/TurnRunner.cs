@@ -9,6 +9,8 @@ internal sealed class TurnRunner(
     PartitionContext context, EntityTable table, TurnPlanner planner, PartitionReporter reporter, Handover handover,
     GrowthGate growth)
 {
+    private readonly StackTraceBudget _stackTraces = new();
+
     public void RunHandler(Entity entity, Turn turn)
     {
         entity.Phase = EntityPhase.Handling;
@@ -24,7 +26,8 @@ internal sealed class TurnRunner(
     public void Fail(Entity entity, Turn turn, Exception fault)
     {
         BeginPassivation(entity);
-        table.Finish(entity, planner.Fail(turn, fault, context.Now));
+        string? stackTrace = _stackTraces.Take(turn.Entry, fault, context.Setting.Now);
+        table.Finish(entity, planner.Fail(turn, fault, context.Now, stackTrace));
     }
 
     public void BeginPassivation(Entity entity)

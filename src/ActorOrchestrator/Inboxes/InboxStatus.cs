@@ -84,6 +84,10 @@ public sealed record InboxEntry(string Key, InboxEntryState State)
     /// <summary>Why the last one has; null if none has.</summary>
     public string? LastError { get; init; }
 
+    /// <summary>The exceptions of an entity's last failure, with their stack traces; null if they were not stored.
+    /// </summary>
+    internal string? StackTrace { get; init; }
+
     /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
     internal bool KeepsOrder { get; init; }
 }

@@ -13,6 +13,9 @@ internal sealed record Alert(
     [Description("When the work stops or loses data if nobody acts; null if that is not known.")]
     public DateTimeOffset? Deadline { get; init; }
 
+    [Description("The entity that the text names, if the subject is its kind.")]
+    public string? Entity { get; init; }
+
     /// <summary>Of the item that it is about; null if it is not about the state of an item.</summary>
     internal HealthState? Health { get; init; }
 

@@ -40,7 +40,7 @@ internal sealed class StoredAlertsClient(IEtcdClient etcd, KeyPrefix root, strin
             return;
         }
 
-        ImmutableArray<Alert> withoutTexts = [.. alerts.Select(alert => alert with { Text = "" })];
+        ImmutableArray<Alert> withoutTexts = [.. alerts.Select(alert => alert with { Text = "", Entity = null })];
         var put = new PutRequest
         {
             Key = ByteString.CopyFromUtf8(_key),

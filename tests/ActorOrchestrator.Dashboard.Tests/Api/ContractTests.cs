@@ -37,7 +37,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(36, reads.Length);
+        Assert.Equal(37, reads.Length);
 
         // This cluster has no entities. EntityTests checks their routes.
         foreach ((string path, JsonNode get) in reads.Where(read => !read.Path.Contains("/entities/")))

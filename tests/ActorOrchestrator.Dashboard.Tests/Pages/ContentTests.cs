@@ -97,6 +97,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
     [InlineData("tasks", "Subtasks of orders", "eastwaitingn1")]
     [InlineData("store", "etcd members", "defaultleader")]
     [InlineData("journal?q=worker:n3", "Decisions", "worker:n3It joined.")]
+    [InlineData("journal?q=task:orders", "Decisions", "The task was started on 3 sources.")]
     [InlineData("journal?q=resigned", "Events", "n1 resigned.")]
     public async Task A_table_begins_with_the_row_that_the_cluster_has(string page, string table, string row)
     {
@@ -104,6 +105,23 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
 
         await Expect(tab.Rows(table).First).ToContainTextAsync(row);
     }
+
+    [Theory]
+    [InlineData("locks?q=west", SeededCluster.OrdersLock)]
+    [InlineData("changefeeds?q=running", "auditrunning")]
+    [InlineData("tasks?q=n3", "orderswaiting")]
+    public async Task A_filter_finds_the_words_on_the_screen_and_changes_no_state(string page, string text)
+    {
+        await using Tab tab = await browser.OpenAsync(cluster.App, page);
+
+        await tab.ShowsAsync(text);
+    }
+
+    [Fact]
+    public async Task The_preview_of_a_feed_refuses_a_position_that_the_command_would_refuse() => Assert.EndsWith(
+        "AO-CAP-8302",
+        await cluster.App.TryAsync(HttpMethod.Post, "changefeeds/audit/resume?from=garbage&dryRun=true"),
+        StringComparison.Ordinal);
 
     [Fact]
     public async Task A_feed_that_waits_says_for_what_and_what_to_do()

@@ -29,9 +29,9 @@ public sealed class EntityTests(Browser browser) : IClassFixture<Browser>
         await using Tab tab = await browser.OpenAsync(dashboard, "");
 
         await tab.Link("entity accounts").First.ClickAsync();
-        await tab.Link("Next page (3 more)").ClickAsync();
+        await tab.Button("Next").ClickAsync();
         await Expect(tab.Rows("Entities")).ToHaveCountAsync(3);
-        await tab.Link(Markup).ClickAsync();
+        await tab.Link(Markup).First.ClickAsync();
         await Expect(tab.Rows("Dead letters")).ToContainTextAsync(["Negative."]);
         await tab.ShowsAsync("\"********\"");
         await Expect(tab.Page.Locator("main img")).ToHaveCountAsync(0);
@@ -43,13 +43,13 @@ public sealed class EntityTests(Browser browser) : IClassFixture<Browser>
         await tab.PressAsync("Enter");
         Assert.Equal("403 AO-API-9501", await member.TryAsync(HttpMethod.Delete, "entities?kind=accounts&id=c100"));
         await InboxTests.DoAsync(tab, "Delete", "accounts/c100", "accounts/c100 is deleted.");
-        await tab.ShowsAsync("This entity has no state.");
+        await tab.ShowsAsync("This entity does not exist");
     }
 
     private static async Task CheckContractsAsync(App dashboard)
     {
         JsonNode document = await dashboard.GetAsync(ContractTests.Document);
-        foreach (string path in (string[])["entities", "entities/ids", "entities/status"])
+        foreach (string path in (string[])["entities", "entities/ids", "entities/backlog", "entities/status"])
         {
             JsonNode response = document["paths"]![$"/api/v1/{path}"]!["get"]!["responses"]!["200"]!;
             JsonNode answer = await dashboard.GetAsync($"{path}?kind=accounts&id=c100");

@@ -96,8 +96,9 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     public async Task An_alert_leads_to_the_history_of_a_schedule_whose_last_run_has_failed()
     {
         await using Tab tab = await browser.OpenAsync(bank.Dashboard, "");
-        await tab.ShowsAsync("job ao.schedules/export: The schedule's last run has failed:");
-        await tab.Link("job ao.schedules/export").ClickAsync();
+        await tab.ShowsAsync("schedule export: The schedule's last run has failed:");
+        await Expect(tab.Page.Locator(".side nav a", new() { HasText = "Schedules" })).ToContainTextAsync("1 needing");
+        await tab.Link("schedule export").ClickAsync();
 
         await Expect(tab.Rows("History")).ToContainTextAsync([Markup]);
         await Expect(tab.Rows("Schedules").First).ToContainTextAsync("exportscheduled0 7 29 2 *Europe/Berlinin ");

@@ -1,3 +1,6 @@
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.DataMigration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -149,6 +152,52 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         Assert.StartsWith("503", await app.TryAsync(HttpMethod.Get, "tasks"), StringComparison.Ordinal);
         await _store.ResumeAsync();
         await tab.ShowsAsync("Live");
+    }
+
+    [Fact]
+    public async Task A_token_is_not_called_rejected_while_the_server_has_not_answered()
+    {
+        using var secret = new SecretFile();
+        await using App app =
+            await App.StartAsync((builder, address) => _store.Join(builder.Services, "a", address), secret: secret);
+        await using Tab tab = await browser.OpenAsync(app, "");
+        await tab.Page.GetByLabel("Token").FillAsync(secret.Token);
+        await tab.Page.RouteAsync("**/api/v1/cluster", route => route.FulfillAsync(new() { Status = 503 }));
+
+        await tab.PressAsync("Enter");
+
+        await tab.ShowsAsync("The server responded with status 503.");
+        await Expect(tab.Main).Not.ToContainTextAsync("rejected");
+    }
+
+    [Fact]
+    public async Task The_badge_of_a_lost_member_leads_to_it()
+    {
+        await using App member = await _store.JoinAsync("a");
+        await member.UntilAsync("status", status => (bool)status["isLeader"]!, true);
+        await _store.Etcd.Kv.PutAsync("/shop/__ao__/roster/gone", """{"id":"gone"}""");
+        await using Tab tab = await browser.OpenAsync(member, "");
+
+        await tab.Link("member gone").ClickAsync();
+
+        await Expect(tab.Main.Locator(".card")).ToContainTextAsync("gonelost");
+    }
+
+    [Fact]
+    public async Task The_terms_of_the_feeds_cluster_are_not_listed_as_those_of_the_migration()
+    {
+        await using App capture = await App.StartAsync((builder, address) => builder.Services.AddChangeCapture(
+            "default", o => o.UseEtcd(_store.Address).Configure(own => own.Advanced.Address = address)));
+        await capture.UntilAsync("events", all => all.AsArray().Any(one => one!["leader"] is not null), true);
+        await using App master = await App.StartAsync((builder, address) => builder.Services.AddActorOrchestrator(
+            "migration", o => o.UseEtcd(_store.Address).AddMigrationMaster().MemberId = "m1"));
+        await master.UntilAsync("status", status => (bool)status["isLeader"]!, true);
+        await using App app = await _store.WatchAsync("/dm/default/", o => o.ShowsTasksAndFeeds = true);
+        await app.UntilAsync("cluster/events", all => all.Rows("kind").Contains("sessionStarted"), true);
+
+        await using Tab tab = await browser.OpenAsync(app, "election");
+
+        await Expect(tab.Rows("Leadership terms")).ToHaveCountAsync(1);
     }
 
     [Fact]

@@ -40,6 +40,8 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
     [InlineData("javascript:alert(1)#?&%2F+ .", "  two\n lines ", "  two\n lines ")]
     [InlineData("big", """{"id":12345678901234567890,"a":"x, \"{y}\": z","e":[]}""",
         "{\n  \"id\": 12345678901234567890,\n  \"a\": \"x, \\\"{y}\\\": z\",\n  \"e\": []\n}")]
+    [InlineData("escaped", """["M\u00FCller \u6771\uD83D\uDE00 \u0022\u202E\\u0041"]""",
+        "[\n  \"Müller 東😀 \\\"\\u202E\\\\u0041\"\n]")]
     public async Task A_key_and_its_value_are_shown_as_they_are(string key, string value, string shown)
     {
         await cluster.Store.Etcd.Kv.PutAsync($"/shop/text/{key}", value);
@@ -58,7 +60,8 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
         await using Tab tab = await browser.OpenAsync(cluster.App, "tasks");
 
         await Expect(tab.Rows("Subtasks of orders").First).ToContainTextAsync("westfailed");
-        await tab.ShowsAsync("<img src=z>", "AO-WRK-4212");
+        await tab.ShowsAsync("<img src=z>", "AO-WRK-4212", "ao dm task resume orders");
+        await Expect(tab.Main).Not.ToContainTextAsync("<task>");
         await tab.GoAsync("overview");
 
         await tab.ShowsAsync("task orders: On west", "<img src=z>", "action required");

@@ -1,5 +1,7 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.DataMigration;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -26,6 +28,9 @@ public class SeededCluster : IAsyncLifetime
 
     /// <summary>The dashboard of n1, which may change things.</summary>
     internal App App => Nodes[0];
+
+    /// <summary>The member that answers no request, although it keeps its lease.</summary>
+    internal string? Silent { get; set; }
 
     /// <summary>The default of a new column.</summary>
     protected virtual string Default => "none";
@@ -78,7 +83,9 @@ public class SeededCluster : IAsyncLifetime
         {
             (o.AllowCommands, o.FeedCluster) = (true, "default");
             o.KeyPrefixes.Add("/shop/");
-        }));
+        }),
+        (app, _) => app.Use((http, next) =>
+            name.Equals(Silent, StringComparison.Ordinal) ? Results.StatusCode(503).ExecuteAsync(http) : next(http)));
 
     private async Task StartTasksAsync()
     {

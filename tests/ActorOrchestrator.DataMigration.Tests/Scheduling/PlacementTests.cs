@@ -66,13 +66,13 @@ public sealed class PlacementTests
 
         Assert.Equal(("w2", "w1", "", ""), (
             bench.WorkerOf("s1"), bench.WorkerOf("s2"), bench.WorkerOf("s3"), bench.WorkerOf("s4")));
-        Assert.Equal("X4 1 of 1 are in use, and the source needs 1.", Why("s3", "w1"));
-        Assert.Equal("X2 It is cordoned.", Why("s4", "w2"));
+        Assert.Equal("1 of 1 are in use, and the source needs 1.", Why("s3", "w1"));
+        Assert.Equal("It is cordoned.", Why("s4", "w2"));
 
         bench.Ask(new PlanWorker("w2", Cordon: false));
         Assert.Equal("w2", bench.WorkerOf("s4"));
-        Assert.Equal("X5 The source avoids it.", Why("s3", "w2"));
-        Assert.Equal("X5 The source requires zone=a.", Why("s2", "w2"));
+        Assert.Equal("The source avoids it.", Why("s3", "w2"));
+        Assert.Equal("The source requires zone=a.", Why("s2", "w2"));
 
         void Add(string source, SourcePlacement place) =>
             Assert.Equal("", bench.Ask(new AddSource(new SourceConfig(source) { Placement = place })).Code);
@@ -111,7 +111,7 @@ public sealed class PlacementTests
         bench.Settle();
         Assert.Equal("", bench.WorkerOf("s1"));
         Assert.Equal(
-            "X6 The source waits for w1 until 00:00:30.",
+            "The source waits for w1 until 00:00:30.",
             bench.Explain("s1").Candidates.Single(other => other.Worker is "w2").Exclusion);
         bench.Beat("w1");
         bench.Settle();
@@ -140,7 +140,7 @@ public sealed class PlacementTests
 
         Assert.Equal("", bench.WorkerOf("s1"));
         Assert.Equal(
-            "X7 The source was moved too often; it cannot move again until 00:01:00.",
+            "The source was moved too often; it cannot move again until 00:01:00.",
             bench.Explain("s1").Candidates.Single().Exclusion);
 
         bench.Start("w2");

@@ -68,7 +68,7 @@ public sealed class RelayTests
 
         Assert.Equal("", bench.WorkerOf("s2"));
         Assert.Equal(
-            "X3 It relays s1.", bench.Explain("s2").Candidates.Single(other => other.Worker is "w2").Exclusion);
+            "It relays s1.", bench.Explain("s2").Candidates.Single(other => other.Worker is "w2").Exclusion);
 
         bench.Lose("w1");
         bench.Settle();

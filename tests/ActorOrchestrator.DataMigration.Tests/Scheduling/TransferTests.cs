@@ -154,9 +154,9 @@ public sealed class TransferTests
         bench.Ask(new PlanWorker("w1", Cordon: false, Drain: true));
 
         Assert.Equal(["s3"], bench.View.Worker("w1")!.Sources.Select(source => source.Id));
-        Assert.Equal("X2 It is draining.", bench.Explain("s1").Candidates.Last().Exclusion);
+        Assert.Equal("It is draining.", bench.Explain("s1").Candidates.Last().Exclusion);
         Assert.Equal(
-            "X4 2 of 2 are in use, and the source needs 1.",
+            "2 of 2 are in use, and the source needs 1.",
             bench.Explain("s3").Candidates.Single(other => other.Worker is "w2").Exclusion);
     }
 

@@ -30,10 +30,11 @@ internal sealed class InboxShow() : OneJobVerb(
         if (isTable)
         {
             // A block for each entry: a table would wrap the key, which is there to be copied.
-            foreach (Row row in rows)
+            foreach ((Row row, InboxEntry stored) in rows.Zip(inbox.Entries.DeadLettersFirst()))
             {
                 var entry = Report.One([.. Columns.Zip(row.Values).Where(fact => fact.Second is not (null or 0))]);
-                call.Print(entry with { Lines = [""] });
+                string[] stackTrace = stored.StackTrace?.ReplaceLineEndings("\n").Split('\n') ?? [];
+                call.Print(entry with { Lines = [.. stackTrace, ""] });
             }
 
             call.Progress(Line(SummaryOf(inbox)));

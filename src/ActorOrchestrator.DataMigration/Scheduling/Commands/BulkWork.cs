@@ -25,7 +25,7 @@ internal sealed class BulkWork(MasterTick tick, SchedulerView view, int number =
     {
         (PatchGroup all, ImmutableArray<string> left) = Fill(tick.Group($"bulk/{number}"), command, sources);
         string journal = command.Resources.FirstOrDefault(subject);
-        string cause = $"{command.GetType().Name} of {sources.Length} sources.";
+        string cause = CauseOf(command, ListText.CountOf(sources.Length, "source"));
         if (left.IsEmpty)
         {
             return new Ruling.Accept(sources.IsEmpty
@@ -59,6 +59,20 @@ internal sealed class BulkWork(MasterTick tick, SchedulerView view, int number =
                 [.. config.Instances.Where(instance => instance.SourceId.Equals(source, StringComparison.Ordinal))],
         },
         id => view.Source(id)?.Config)[0];
+
+    private static string CauseOf(MigrationCommand command, string sources) => command switch
+    {
+        MigrationCommand.StartTask => $"The task was started on {sources}.",
+        MigrationCommand.StopTask => $"The task was stopped on {sources}.",
+        MigrationCommand.UpdateTask => $"The task was updated on {sources}.",
+        MigrationCommand.SetTaskStage set => $"The task was {VerbOf(set.Stage)} on {sources}.",
+        MigrationCommand.SetRelayStage set => $"The relay was {VerbOf(set.Stage)} on {sources}.",
+        MigrationCommand.RemoveLoadTasks => $"The locations of the dump files were forgotten for {sources}.",
+        MigrationCommand.CleanAudit => "Leftover keys were removed.",
+        _ => throw new InvalidOperationException($"{command.GetType().Name} is not done source by source."),
+    };
+
+    private static string VerbOf(Stage stage) => stage is Stage.Running ? "resumed" : $"{stage}".ToLowerInvariant();
 
     private (PatchGroup Group, ImmutableArray<string> Left) Fill(
         PatchGroup group, MigrationCommand command, ImmutableArray<string> sources)

@@ -75,7 +75,7 @@ internal sealed class MoveSteps(MasterTick tick, SchedulerView view, PlacementBo
                 Notes = notes,
                 IsOver = true,
                 Ended = tick.Now.ToUnixTimeMilliseconds(),
-                Result = $"{((MigrationCommand.Rebalance)record.Command).Moves.Length} moves are done or abandoned.",
+                Result = "All moves are done or abandoned.",
             }));
         }
 

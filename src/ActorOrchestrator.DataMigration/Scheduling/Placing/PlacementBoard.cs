@@ -103,40 +103,40 @@ internal sealed class PlacementBoard
     public bool May(SourceView source, WorkerView worker) => Fits(source.Place, worker) && MayMove(source)
         && !worker.IsRelayOfOther(source.Id) && HasRoom(source, worker) && !IsHeldFrom(source, worker);
 
-    /// <summary>Why a worker must not take a source.</summary>
+    /// <summary>Why a worker must not take a source, by the rules X1 to X8.</summary>
     /// <returns>Null if it may.</returns>
     public string? WhyNot(SourceView source, WorkerView worker)
     {
         if (!worker.IsOnline)
         {
-            return "X1 It is offline.";
+            return "It is offline.";
         }
 
         if (!IsOpen(worker))
         {
-            return worker.Plan.Drain ? "X2 It is draining." : "X2 It is cordoned.";
+            return worker.Plan.Drain ? "It is draining." : "It is cordoned.";
         }
 
         if (worker.IsRelayOfOther(source.Id))
         {
-            return $"X3 It relays {worker.Relay}.";
+            return $"It relays {worker.Relay}.";
         }
 
         if (!HasRoom(source, worker) && At[source.Index] != worker)
         {
-            return $"X4 {_used[worker.Index]} of {worker.Capacity} are in use, and the source needs {source.Weight}.";
+            return $"{_used[worker.Index]} of {worker.Capacity} are in use, and the source needs {source.Weight}.";
         }
 
         if (WhyAgainstRules(source.Place, worker) is { } rule)
         {
-            return $"X5 {rule}";
+            return rule;
         }
 
         return IsHeldFrom(source, worker)
-            ? $"X6 The source waits for {source.Place.LostWorker} until {TextOf(HeldUntil(source))}."
+            ? $"The source waits for {source.Place.LostWorker} until {TextOf(HeldUntil(source))}."
             : RestsUntil(source) is > 0 and var until
-                ? $"X7 The source was moved too often; it cannot move again until {TextOf(until)}."
-                : source.Config.Enable ? null : "X8 The source is disabled.";
+                ? $"The source was moved too often; it cannot move again until {TextOf(until)}."
+                : source.Config.Enable ? null : "The source is disabled.";
     }
 
     /// <summary>Why an operator's rules keep a source from a worker; null if they do not.</summary>

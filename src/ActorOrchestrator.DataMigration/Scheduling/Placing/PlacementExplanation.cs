@@ -11,7 +11,7 @@ internal sealed record PlacementExplanation(
 /// <summary>A worker, as a place for a source.</summary>
 /// <param name="Worker">Its name.</param>
 /// <param name="Score">How well it suits.</param>
-/// <param name="Exclusion">Why it is out of the question, such as <c>X1 It is offline.</c>; empty if it is not.</param>
+/// <param name="Exclusion">Why it is out of the question, such as <c>It is offline.</c>; empty if it is not.</param>
 internal sealed record PlacementCandidate(string Worker, PlacementScore Score, string Exclusion)
 {
     public override string ToString() => Exclusion is "" ? $"{Worker}: {Score}" : $"{Worker}: {Exclusion}";

@@ -26,6 +26,17 @@ internal sealed record ExceptionChain(string Error, ExceptionDetail[] Exceptions
         return new ExceptionChain(error, [.. chain.Select(DetailOf)]);
     }
 
+    /// <summary>The chain as one text of about this length. Each exception gets an equal share, so that the root cause
+    /// keeps its first frames.</summary>
+    public static string TextOf(Exception fault, int length)
+    {
+        ExceptionDetail[] chain = Of(error: "", fault).Exceptions;
+        int share = length / chain.Length;
+        IEnumerable<string> texts = chain.Select(one =>
+            Truncate($"{Truncate($"{one.Type}: {one.Message}", share / 2)}\n{one.StackTrace}".TrimEnd(), share));
+        return string.Join("\nInner exception: ", texts);
+    }
+
     /// <summary>Never splits a surrogate pair.</summary>
     public static string Truncate(string text, int length)
     {

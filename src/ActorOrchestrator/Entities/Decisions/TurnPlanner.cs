@@ -126,6 +126,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
             Attempts = header.Attempts + 1,
             Error = "It is quarantined, because two processes in a row have crashed while its handler ran alone. "
                 + "Retry or discard it with ao inbox.",
+            StackTrace = null,
             RetryAt = Redelivery.Held,
         });
         var changes = new TurnChanges(turn) { Failed = held, KeepsPlace = true };
@@ -133,7 +134,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         return changes;
     }
 
-    public TurnChanges Fail(Turn turn, Exception fault, DateTimeOffset now)
+    public TurnChanges Fail(Turn turn, Exception fault, DateTimeOffset now, string? stackTrace)
     {
         var changes = new TurnChanges(turn);
         StoredMessage entry = turn.Entry;
@@ -150,7 +151,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         // A retry would exceed the limit again, and the command that makes room would wait behind it.
         bool isPermanent = fault is PermanentFailureException
             || (fault is JobException { Code: JobException.LimitExceededCode } && !turn.HasHandlerThrown);
-        StoredMessage next = Redelivery.AfterFailure(entry, error, isPermanent, retries, now);
+        StoredMessage next = Redelivery.AfterFailure(entry, error, isPermanent, retries, now, stackTrace);
         if (Redelivery.IsDeadLetter(next) && entry.Header?.OnFailure is not null)
         {
             // Its sender compensates for it, so no operator may retry it afterwards.

@@ -85,7 +85,7 @@ internal sealed class MessageEncoder(int sender)
         }
 
         header = header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null };
-        ByteString value = StoredMessage.Encode(header with { IsSaved = false }, dead.Body);
+        ByteString value = StoredMessage.Encode(header with { IsSaved = false, StackTrace = null }, dead.Body);
         return new OutgoingMessage(path, stamp, value, weight)
         {
             // In a shared inbox, a reminder is a command once it is due.

@@ -33,7 +33,8 @@ internal static class Redelivery
 
     /// <summary>An entry that is retried keeps its name, and so its place in the order.</summary>
     public static StoredMessage AfterFailure(
-        StoredMessage entry, string error, bool isPermanent, JobOptions options, DateTimeOffset now)
+        StoredMessage entry, string error, bool isPermanent, JobOptions options, DateTimeOffset now,
+        string? stackTrace = null)
     {
         string deadName = InboxKeys.DeadLetterName(entry.Key);
         if (entry.Header is not { } before)
@@ -58,6 +59,7 @@ internal static class Redelivery
         {
             Attempts = attempts,
             Error = ErrorText.Shorten(error, MaxErrorLength),
+            StackTrace = stackTrace,
             RetryAt = null,
         };
         if (isDead)

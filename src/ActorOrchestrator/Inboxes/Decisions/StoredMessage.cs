@@ -82,6 +82,7 @@ internal sealed class StoredMessage(string name, ByteString value)
         IsSaved = Header?.IsSaved ?? false,
         KeepsOrder = Header?.KeepsOrder ?? false,
         LastError = Header is null ? MessageHeader.Unreadable : Header.Error,
+        StackTrace = Header?.StackTrace,
     };
 
     private MessageHeader? ParseHeader()
@@ -156,6 +157,9 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     public DateTimeOffset? RetryAt { get; init; }
 
     public string? Error { get; init; }
+
+    /// <inheritdoc cref="InboxEntry.StackTrace"/>
+    public string? StackTrace { get; init; }
 
     /// <inheritdoc cref="InboxEntry.IsSaved"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

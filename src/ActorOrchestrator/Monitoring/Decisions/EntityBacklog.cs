@@ -40,13 +40,14 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
 
     private int JobsIn(JobState state) => Jobs.Where(tally => tally.State == state).Sum(tally => tally.Count);
 
-    private Alert AlertOf(Severity severity, string code, string text) =>
-        new(severity, Area.Entity, Kind, text) { Code = code };
+    private Alert AlertOf(Severity severity, string code, string text, string? entity = null) =>
+        new(severity, Area.Entity, Kind, text) { Code = code, Entity = entity };
 
     private Alert? OfDeadLetters() => FirstDeadLetter is not { } first ? null : AlertOf(
         Severity.Error, InboxAlerts.DeadLetterCode,
         $"The entities have {ListText.CountOf(DeadLetters, "dead letter")}, such as one for {first.Id}. Run "
-        + "`ao inbox list`, then retry or discard.");
+        + "`ao inbox list`, then retry or discard.",
+        first.Id is "" ? null : first.Id);
 
     private Alert? OfFailure(DateTimeOffset now)
     {
@@ -58,7 +59,7 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
 
         string others = Late.Count(one => one.Error is not null) > 1 ? " (`ao inbox list` shows more)" : "";
         string text = $"A delivery to {worst.Id} keeps failing{others}: {worst.Error}";
-        return AlertOf(Severity.Error, InboxAlerts.FailingCode, text) with { Since = worst.Since };
+        return AlertOf(Severity.Error, InboxAlerts.FailingCode, text, worst.Id) with { Since = worst.Since };
     }
 
     // A partition that waits or fails has the alert of its job.
@@ -89,7 +90,7 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
             ? $"A handler of {worst.Id} is slow or hangs, and its command has waited for over {wait}. Run `ao entity "
                 + "show`, or set DeliveryTimeout."
             : $"A command or reminder for {worst.Id} has waited for over {wait}. Run `ao inbox list`.";
-        return AlertOf(Severity.Warning, InboxAlerts.LateCode, text) with { Since = worst.Since };
+        return AlertOf(Severity.Warning, InboxAlerts.LateCode, text, worst.Id) with { Since = worst.Since };
     }
 
     private Alert? OfInbox()
@@ -101,14 +102,15 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
 
         string text = $"The inbox of {worst.Id} is at {InboxLimits.Share(worst.Weight, Reports[0].InboxLimit)} "
             + "(InboxLimit). At the limit, its new commands are refused. Run `ao inbox show`, or raise the limit.";
-        return AlertOf(Severity.Warning, InboxLimits.InboxCode, text);
+        return AlertOf(Severity.Warning, InboxLimits.InboxCode, text, worst.Id);
     }
 
     private Alert? OfStates() => Reports.SelectMany(report => report.LargeStates ?? []).FirstOrDefault() is { } first
         ? AlertOf(
             Severity.Warning, "AO-JOB-0338",
             $"The state of {first} has over four fifths of the 256 KiB that are allowed. A command that exceeds them "
-            + "fails. Keep growing data elsewhere, or divide it among entities.")
+            + "fails. Keep growing data elsewhere, or divide it among entities.",
+            first)
         : null;
 
     private Alert? OfBacklog(InboxLimits limits)

@@ -9,7 +9,10 @@ export const needsToken = signal(false)
 let wasSignedIn = false
 
 /** Keeps a token for this tab. */
-export const signIn = (token: string) => sessionStorage.setItem('ao-token', token.replace(/[^!-~]/g, ''))
+export function signIn(token: string) {
+  sessionStorage.setItem('ao-token', token.replace(/[^!-~]/g, ''))
+  needsToken.value = false
+}
 
 /** Takes the token of a sign-in link. A fragment reaches no server or log, and it leaves the history at once. */
 export function takeTokenOfLink() {
@@ -62,7 +65,9 @@ export async function send(url: string, init: RequestInit = {}) {
   const token = sessionStorage.getItem('ao-token')
   if (token) headers.set('Authorization', `Bearer ${token}`)
   const response = await fetch(url, { ...init, headers, redirect: 'manual' })
-  if (response.status === 401 && response.headers.get('WWW-Authenticate') === 'Bearer') needsToken.value = true
+  const wantsToken = response.status === 401 && response.headers.get('WWW-Authenticate') === 'Bearer'
+  // The refusal of an earlier token says nothing about the one that was entered since.
+  if (wantsToken && token === sessionStorage.getItem('ao-token')) needsToken.value = true
   if (url === 'api/v1/cluster' && (response.ok || isRefusal(response))) noteAccess(response.ok)
   return response
 }
@@ -86,9 +91,9 @@ async function succeed(route: string, init: RequestInit) {
 
 export const read = <T>(route: string) => call<T>(route, { signal: AbortSignal.timeout(readTimeout) })
 
-/** A page of a list, and how many items the whole list has. */
+/** An answer with a page of a list, and how many items the whole list has. */
 export async function readPage<T>(route: string) {
   const response = await succeed(route, { signal: AbortSignal.timeout(readTimeout) })
-  const items: T[] = await response.json()
-  return { items, total: Number(response.headers.get('X-Total-Count') ?? items.length) }
+  const page: T = await response.json()
+  return { page, total: Number(response.headers.get('X-Total-Count')) }
 }

@@ -6,6 +6,9 @@ import type { Sample } from './types'
 
 const samplesKept = 900
 
+/** A route with a pause is read from etcd for this tab alone, so a long list is read less often. */
+const restPerRead = 3
+
 /** The server's clock, in milliseconds, about once a second. */
 export const now = signal(Date.now())
 
@@ -36,6 +39,7 @@ export function follow<T>(load: (last?: T) => Promise<T>, show: (live: Live<T>) 
     isBusy = true
     while (isDue && !isStopped) {
       isDue = false
+      const began = performance.now()
       try {
         live = { data: await load(live.data), at: now.peek() }
       } catch (thrown) {
@@ -43,7 +47,8 @@ export function follow<T>(load: (last?: T) => Promise<T>, show: (live: Live<T>) 
         live = error.problem?.status === 404 ? { error } : { ...live, error }
       }
       if (!isStopped) show(live)
-      if (pause) await new Promise((resolve) => setTimeout(resolve, pause))
+      const rest = Math.max(pause, restPerRead * (performance.now() - began))
+      if (pause) await new Promise((resolve) => setTimeout(resolve, live.error ? pause : rest))
     }
     isBusy = false
   }
@@ -54,9 +59,10 @@ export function follow<T>(load: (last?: T) => Promise<T>, show: (live: Live<T>) 
   }
 }
 
-export function useFollowed<T>(key: string, load: (last?: T) => Promise<T>, pause?: number): Live<T> {
+/** Another `page` of the same key replaces the data when it has arrived, so the list and its focus stay meanwhile. */
+export function useFollowed<T>(key: string, load: (last?: T) => Promise<T>, pause?: number, page?: number): Live<T> {
   const [state, setState] = useState<{ key: string; live: Live<T> }>()
-  useEffect(() => follow(load, (live) => setState({ key, live }), pause), [key])
+  useEffect(() => follow(load, (live) => setState({ key, live }), pause), [key, page])
   return state?.key === key ? state.live : {}
 }
 

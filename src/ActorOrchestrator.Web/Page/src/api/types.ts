@@ -146,6 +146,7 @@ export interface Concern {
   code: string | null
   since: string | null
   deadline: string | null
+  entity: string | null
 }
 
 export interface MigrationCounts {
@@ -332,6 +333,7 @@ export interface InboxEntryInfo {
   lastError: string | null
   isSaved: boolean
   body: JobText
+  stackTrace: string | null
 }
 
 export interface InboxInfo {
@@ -361,6 +363,7 @@ export interface EntityPage {
 export interface EntityDetail {
   state: JobText | null
   partition: JobInfo | null
+  exists: boolean
 }
 
 export type SchedulePhase = 'scheduled' | 'running' | 'waiting' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'failed'
@@ -507,6 +510,7 @@ export interface LockInfo {
   steps: LockStep[]
   sources: LockSource[]
   grid: LockGrid | null
+  status: string
 }
 
 export type OperationState = 'running' | 'done' | 'failed'
@@ -546,6 +550,7 @@ export interface SubtaskInfo {
   health: HealthState
   since: string | null
   nextTry: string | null
+  status: string
 }
 
 export type Verdict = 'differs' | 'incomplete' | 'equal'
@@ -576,6 +581,9 @@ export interface TaskInfo {
   rows: number
   rowsPerSecond: number
   verify: VerifyInfo | null
+  status: string
+  canPause: boolean
+  canResume: boolean
 }
 
 export interface TaskDetail {
@@ -613,6 +621,7 @@ export interface ChangefeedInfo {
   notes: string[]
   host: string | null
   health: HealthState
+  status: string
 }
 
 export type StoreRole = 'leader' | 'follower' | 'learner'

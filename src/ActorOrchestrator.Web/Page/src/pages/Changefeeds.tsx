@@ -5,15 +5,15 @@ import { Card, Empty, Facts } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
-import { count, duration, number, utc } from '../parts/format'
+import { count, number, utc } from '../parts/format'
 import { Paged } from '../parts/Paged'
 import { Age } from '../parts/Time'
-import { FeedMark } from '../parts/work'
+import { delayOf, Status } from '../parts/work'
 import { linkTo, parameter } from '../shell/route'
 
 export function Changefeeds() {
   return (
-    <Paged<ChangefeedInfo> route="changefeeds">
+    <Paged<ChangefeedInfo[]> route="changefeeds">
       {(feeds) => (
         <>
           <FeedCharts feed={feeds.find((one) => one.feed === parameter('q'))?.feed} />
@@ -56,7 +56,7 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
       title={<a href={linkTo('changefeeds', { q: feed.feed })}>{feed.feed}</a>}
       note={
         <>
-          <FeedMark feed={feed} />
+          <Status of={feed} />
           {feed.since && (
             <span class="muted">
               for <Age of={feed.since} />
@@ -86,7 +86,7 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
         of={{
           Capture: feed.capture ?? 'none',
           Host: feed.host,
-          Delay: duration(feed.delay),
+          Delay: delayOf(feed),
           Changes: number(feed.changes),
           Rate: `${number(feed.changesPerSecond)} /s`,
           Snapshot:

@@ -5,6 +5,7 @@ import { Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { openDialog } from '../parts/Dialog'
 import { number, shortened } from '../parts/format'
+import { StackTrace } from '../parts/StackTrace'
 import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { When } from '../parts/Time'
@@ -33,7 +34,18 @@ const message: EntryColumn = {
   ),
 }
 
-const id: EntryColumn = { name: 'Id', value: nameOf }
+// The key of an entry is long, and only of use in a command line.
+const id: EntryColumn = {
+  name: 'Id',
+  value: nameOf,
+  cell: (entry) =>
+    entry.name ??
+    entry.id ?? (
+      <span class="muted" title={`Key: ${entry.key}`}>
+        none
+      </span>
+    ),
+}
 const stored = time('Stored', (entry) => entry.storedAt)
 const nextAttempt: EntryColumn = {
   name: 'Next attempt',
@@ -50,7 +62,17 @@ const error: EntryColumn = {
   name: 'Last error',
   kind: 'prose',
   value: (entry) => entry.lastError,
-  cell: (entry) => entry.lastError && shortened(entry.lastError, 1000),
+  cell: ({ lastError, stackTrace }) =>
+    lastError && (
+      <>
+        {shortened(lastError, 1000)}{' '}
+        {stackTrace && (
+          <button type="button" onClick={() => openDialog('Stack trace', <StackTrace text={stackTrace} />)}>
+            Stack trace
+          </button>
+        )}
+      </>
+    ),
 }
 
 const columns: Record<InboxEntryState, EntryColumn[]> = {

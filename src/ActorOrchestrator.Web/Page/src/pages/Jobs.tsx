@@ -3,9 +3,11 @@ import { useLive } from '../api/live'
 import type { FailureHistory, InboxCounts, JobCount, JobDetail, JobInfo, JobList, JobState } from '../api/types'
 import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
-import { count, number, shortened } from '../parts/format'
+import { Unfiltered } from '../parts/filter'
+import { count, exact, number, shortened } from '../parts/format'
 import { Mark, type Tone } from '../parts/Mark'
-import { usePages } from '../parts/Paged'
+import { usePage } from '../parts/Paged'
+import { StackTrace } from '../parts/StackTrace'
 import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
@@ -40,23 +42,19 @@ export function Jobs() {
     member: parameter('member'),
     inbox: parameter('inbox'),
   }
-  const query = { ...filter, search: parameter('q') }
-  const { offset, buttons } = usePages(JSON.stringify(query), limit)
-  const list = useLive<JobList>(withQuery('jobs', { ...query, offset, limit }))
+  const { live, buttons } = usePage<JobList>('jobs', withQuery('jobs', filter), limit)
   const chosen = parameter('job')
   return (
     <>
       {chosen && <Detail key={chosen} name={chosen} />}
-      <Loaded live={list}>
-        {({ jobs, matches, states, kinds, members, inboxes }) => (
+      <Loaded live={live}>
+        {({ page: { jobs, states, kinds, members, inboxes } }) => (
           <>
             <Card
               title="All jobs"
               actions={
                 Object.values(filter).some(Boolean) && (
-                  <a href={linkWith({ kind: undefined, state: undefined, member: undefined, inbox: undefined })}>
-                    Show all
-                  </a>
+                  <a href={linkTo('jobs', { job: chosen, q: parameter('q') })}>Show all</a>
                 )
               }
             >
@@ -69,8 +67,10 @@ export function Jobs() {
               title={['Jobs', ...Object.values(filter).filter(Boolean)].join(' · ')}
               actions={filter.kind && inboxes.length > 0 && <KindCommands kind={filter.kind} />}
             >
-              <JobTable jobs={jobs} />
-              {buttons(matches)}
+              <Unfiltered>
+                <JobTable jobs={jobs} />
+              </Unfiltered>
+              {buttons}
             </Card>
           </>
         )}
@@ -84,7 +84,11 @@ const Counts = ({ title, by, counts }: { title: string; by: string; counts: JobC
     <p class="counts">
       <span class="muted">{title}</span>
       {counts.map(({ name, jobs }) => (
-        <a key={name} href={linkWith({ [by]: name })} aria-current={parameter(by) === name || undefined}>
+        <a
+          key={name}
+          href={linkWith({ [by]: name, jobsOffset: undefined })}
+          aria-current={parameter(by) === name || undefined}
+        >
           {by === 'inbox' ? name.replace('-', ' ') : name}: {number(jobs)}
         </a>
       ))}
@@ -118,7 +122,7 @@ const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
     id={nameOf}
     empty="No job matches the filter."
     columns={[
-      { name: 'Job', value: nameOf, cell: (job) => <a href={linkWith({ job: nameOf(job) })}>{nameOf(job)}</a> },
+      { name: 'Job', value: nameOf, cell: (job) => <a href={linkWith({ job: nameOf(job) })}>{exact(nameOf(job))}</a> },
       { name: 'State', value: (job) => job.state, cell: (job) => <State job={job} /> },
       {
         name: 'Member',
@@ -160,7 +164,7 @@ function Detail({ name }: { name: string }) {
       {({ job, value, checkpoint, members, failures, isPartition }) => (
         <Card
           isDetail
-          title={name}
+          title={exact(name)}
           note={<State job={job} />}
           actions={
             <>
@@ -230,18 +234,4 @@ const Failures = ({ history: { exceptions, attempts } }: { history: FailureHisto
       </>
     )}
   </>
-)
-
-// A frame reads "at Method(…) in File.cs:line 12". The method is what a reader looks for.
-const StackTrace = ({ text }: { text: string }) => (
-  <pre class="value">
-    {text.split(/\r?\n/).map((frame, index) => {
-      const [method, file] = frame.trim().split(/(?<=\)) (?=in )/)
-      return (
-        <span key={index} class="frame">
-          {method} {file && <span class="muted">{file}</span>}
-        </span>
-      )
-    })}
-  </pre>
 )

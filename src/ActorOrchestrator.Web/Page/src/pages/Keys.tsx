@@ -2,7 +2,8 @@ import { withQuery } from '../api/http'
 import { useLive } from '../api/live'
 import type { ClusterInfo, KeyEntry, KeyFolder, KeyList } from '../api/types'
 import { Card, Empty, Loaded } from '../parts/Card'
-import { count } from '../parts/format'
+import { Unfiltered } from '../parts/filter'
+import { count, exact } from '../parts/format'
 import { Table } from '../parts/Table'
 import { linkTo, linkWith, parameter } from '../shell/route'
 import { edit, KeyValue, keyPause } from './KeyValue'
@@ -14,7 +15,9 @@ const nameOf = (entry: Entry) => ('key' in entry ? entry.key : entry.prefix)
 export function Keys({ info }: { info: ClusterInfo }) {
   const prefix = parameter('prefix') ?? info.root
   const key = parameter('key')
-  const list = useLive<KeyList>(withQuery('keys', { prefix, from: parameter('from') }), keyPause)
+  const from = parameter('from')
+  // etcd can search only by the beginning of a key, so the filter continues the prefix.
+  const list = useLive<KeyList>(withQuery('keys', { prefix: prefix + (parameter('q') ?? ''), from }), keyPause)
   const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1)
   const crumbs = folder.match(/[^/]*\//g) ?? []
   const go = (event: SubmitEvent) => {
@@ -44,8 +47,9 @@ export function Keys({ info }: { info: ClusterInfo }) {
         </nav>
         <Loaded live={list}>
           {({ folders, keys, next }) => (
-            <>
+            <Unfiltered>
               <Table<Entry>
+                pageSize={Number.POSITIVE_INFINITY}
                 label="Keys"
                 rows={[...folders, ...keys]}
                 id={(entry) => `${'key' in entry} ${nameOf(entry)}`}
@@ -65,8 +69,13 @@ export function Keys({ info }: { info: ClusterInfo }) {
                   { name: 'Revision', kind: 'figure', value: (one) => ('key' in one ? one.modRevision : null) },
                 ]}
               />
-              {next && <a href={linkWith({ from: next })}>Next keys</a>}
-            </>
+              {(from || next) && (
+                <p class="row">
+                  {from && <a href={linkWith({ from: undefined })}>First keys</a>}
+                  {next && <a href={linkWith({ from: next })}>Next keys</a>}
+                </p>
+              )}
+            </Unfiltered>
           )}
         </Loaded>
       </Card>
@@ -91,6 +100,6 @@ const Link = ({ entry, folder }: { entry: Entry; folder: string }) => (
         : linkTo('keys', { prefix: entry.prefix })
     }
   >
-    {nameOf(entry).slice(folder.length) || nameOf(entry)}
+    {exact(nameOf(entry).slice(folder.length) || nameOf(entry))}
   </a>
 )

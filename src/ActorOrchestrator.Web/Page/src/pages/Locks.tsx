@@ -8,14 +8,14 @@ import { Mark } from '../parts/Mark'
 import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Age, Clock } from '../parts/Time'
-import { lockStateOf, State } from '../parts/work'
+import { Status } from '../parts/work'
 
 const locksShown = 20
 const sourcesShown = 10
 const namesShown = 3
 
 export const Locks = () => (
-  <Paged<LockInfo> route="locks" limit={locksShown}>
+  <Paged<LockInfo[]> route="locks" limit={locksShown}>
     {(locks) =>
       locks.length ? (
         locks.map((lock) => <Lock key={lock.lock} lock={lock} />)
@@ -34,7 +34,7 @@ const Lock = ({ lock }: { lock: LockInfo }) => (
     title={<code>{lock.lock}</code>}
     note={
       <>
-        <State of={lockStateOf(lock)} />
+        <Status of={lock} />
         <span class="muted">
           {lock.mode}
           {lock.since && (

@@ -4,14 +4,15 @@ import { Card, Facts, Loaded } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { ErrorCode } from '../parts/ErrorCode'
 import { Events } from '../parts/Events'
-import { count, duration, number } from '../parts/format'
+import { count, number } from '../parts/format'
 import { Mark } from '../parts/Mark'
 import { Lease, Role, roleOf, whyNoTick, whyUnknown } from '../parts/members'
 import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Age } from '../parts/Time'
-import { FeedMark, feedStateOf, lockStateOf, Progress, State, stateOf } from '../parts/work'
+import { delayOf, Progress, Status } from '../parts/work'
+import { targetOf } from '../shell/alerts'
 import { linkTo } from '../shell/route'
 
 const rowsShown = 10
@@ -81,26 +82,6 @@ function Summary({ info }: { info: ClusterInfo }) {
   )
 }
 
-const codes = {
-  failingDelivery: 'AO-JOB-0331',
-  deadLetter: 'AO-JOB-0332',
-  lateCommand: 'AO-JOB-0333',
-  fullInboxes: 'AO-JOB-0336',
-  failedRun: 'AO-JOB-0340',
-}
-
-function linkOf({ area, subject, code }: Concern) {
-  if (area === 'store' || area === 'election') return linkTo(area)
-  if (area === 'entity') return linkTo('entities', { kind: subject })
-  if (code === codes.fullInboxes) return linkTo('jobs')
-  if (code === codes.failedRun) return linkTo('schedules', { schedule: subject.split('/')[1] })
-  if (code === codes.deadLetter || code === codes.lateCommand || code === codes.failingDelivery) {
-    const inbox = code === codes.deadLetter ? 'dead-letter' : undefined
-    return linkTo('jobs', subject.includes('/') ? { job: subject } : { kind: subject, inbox })
-  }
-  return linkTo(area === 'member' ? 'trees' : `${area}s`, { q: subject })
-}
-
 const Concerns = ({ concerns }: { concerns: Concern[] }) => (
   <Card title="Needs attention">
     <ul class="concerns">
@@ -108,10 +89,10 @@ const Concerns = ({ concerns }: { concerns: Concern[] }) => (
         <li key={index}>
           <Mark tone={one.severity === 'error' ? 'bad' : 'warn'}>{one.severity}</Mark>
           <span>
-            <a href={linkOf(one)}>
-              <Prose text={one.area === 'election' ? one.subject : `${one.area} ${one.subject}`} />
+            <a href={targetOf(one).link}>
+              <Prose text={targetOf(one).title} />
             </a>
-            : <Prose text={one.text} /> <ErrorCode code={one.code} />{' '}
+            : <Prose text={one.text} /> <ErrorCode code={one.code} names={{ [one.area]: one.subject }} />{' '}
             {one.since && (
               <span class="muted nowrap">
                 for <Age of={one.since} />
@@ -181,7 +162,7 @@ const Members = ({ info: { members, lost, root, revision } }: { info: ClusterInf
 
 const Tasks = () => (
   <Card title="Tasks">
-    <Paged<TaskInfo> route="tasks" limit={rowsShown}>
+    <Paged<TaskInfo[]> route="tasks" limit={rowsShown}>
       {(tasks) => (
         <Table
           label="Tasks"
@@ -198,7 +179,7 @@ const Tasks = () => (
               value: (one) => one.task,
               cell: (one) => <a href={linkTo('tasks', { q: one.task })}>{one.task}</a>,
             },
-            { name: 'State', value: (one) => stateOf(one)[1], cell: (one) => <State of={stateOf(one)} /> },
+            { name: 'State', value: (one) => one.status, cell: (one) => <Status of={one} /> },
             {
               name: 'Progress',
               value: (one) => one.percent,
@@ -208,7 +189,7 @@ const Tasks = () => (
               name: 'Delay',
               kind: 'figure',
               value: (one) => one.delay,
-              cell: (one) => one.delay !== null && duration(one.delay),
+              cell: delayOf,
             },
             { name: 'Rows/s', kind: 'figure', value: (one) => one.rowsPerSecond },
             { name: 'Rows', kind: 'figure', value: (one) => one.rows },
@@ -221,7 +202,7 @@ const Tasks = () => (
 
 const Feeds = () => (
   <Card title="Changefeeds">
-    <Paged<ChangefeedInfo> route="changefeeds" limit={rowsShown}>
+    <Paged<ChangefeedInfo[]> route="changefeeds" limit={rowsShown}>
       {(feeds) => (
         <Table
           label="Changefeeds"
@@ -234,8 +215,8 @@ const Feeds = () => (
               value: (one) => one.feed,
               cell: (one) => <a href={linkTo('changefeeds', { q: one.feed })}>{one.feed}</a>,
             },
-            { name: 'State', value: (one) => feedStateOf(one)[1], cell: (one) => <FeedMark feed={one} /> },
-            { name: 'Delay', kind: 'figure', value: (one) => one.delay, cell: (one) => duration(one.delay) },
+            { name: 'State', value: (one) => one.status, cell: (one) => <Status of={one} /> },
+            { name: 'Delay', kind: 'figure', value: (one) => one.delay, cell: delayOf },
             { name: 'Changes/s', kind: 'figure', value: (one) => one.changesPerSecond },
             { name: 'Changes', kind: 'figure', value: (one) => one.changes },
           ]}
@@ -255,7 +236,7 @@ const Jobs = () => (
 
 const Locks = () => (
   <Card title="Schema locks">
-    <Paged<LockInfo> route="locks" limit={rowsShown}>
+    <Paged<LockInfo[]> route="locks" limit={rowsShown}>
       {(locks) => (
         <Table
           label="Schema locks"
@@ -272,7 +253,7 @@ const Locks = () => (
                 </a>
               ),
             },
-            { name: 'State', value: (one) => lockStateOf(one)[1], cell: (one) => <State of={lockStateOf(one)} /> },
+            { name: 'State', value: (one) => one.status, cell: (one) => <Status of={one} /> },
             { name: 'Reason', kind: 'prose', value: (one) => one.waits.map((wait) => wait.reason).join(' ') },
           ]}
         />

@@ -15,7 +15,7 @@ export function Sources({ info }: { info: ClusterInfo }) {
   return (
     <>
       <Card title="Sources" actions={info.allowsCommands && <Rebalance />}>
-        <Paged<SourceInfo> route="sources">{(all) => <SourceTable sources={all} />}</Paged>
+        <Paged<SourceInfo[]> route="sources">{(all) => <SourceTable sources={all} />}</Paged>
       </Card>
       {chosen && <Chosen key={chosen} name={chosen} />}
       <Workers info={info} />
@@ -137,7 +137,7 @@ function Workers({ info }: { info: ClusterInfo }) {
   const memberOf = (worker: WorkerInfo) => info.members.find((one) => one.member === worker.worker)
   return (
     <Card title="Workers">
-      <Paged<WorkerInfo> route="workers">
+      <Paged<WorkerInfo[]> route="workers">
         {(workers) => (
           <Table
             label="Workers"

@@ -5,13 +5,13 @@ import { Card, Empty } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
-import { count, duration } from '../parts/format'
+import { count } from '../parts/format'
 import { Mark } from '../parts/Mark'
 import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
-import { Progress, State, stageOf, stateOf } from '../parts/work'
+import { delayOf, Progress, Status } from '../parts/work'
 import { linkTo, parameter } from '../shell/route'
 import { TaskDetails } from './TaskDetails'
 
@@ -19,7 +19,7 @@ export function Tasks() {
   const operations = useLive<OperationInfo[]>('operations').data
   return (
     <>
-      <Paged<TaskInfo> route="tasks" limit={10}>
+      <Paged<TaskInfo[]> route="tasks" limit={10}>
         {(tasks) => <TaskList tasks={tasks} />}
       </Paged>
       {!!operations?.length && <Operations operations={operations} />}
@@ -55,13 +55,12 @@ function Task({ task, isChosen }: { task: TaskInfo; isChosen: boolean }) {
       isFinal={label === 'Stop'}
     />
   )
-  const has = (stage: string) => task.sources > task.subtasks.length || task.subtasks.some((one) => one.stage === stage)
   return (
     <Card
       title={<a href={linkTo('tasks', { q: task.task })}>{task.task}</a>}
       note={
         <>
-          <State of={stateOf(task)} />
+          <Status of={task} />
           <span class="muted" title={`Target: ${task.target}`}>
             mode {task.mode}
             {task.shardMode !== 'none' && ` · ${task.shardMode} merge`}
@@ -70,14 +69,14 @@ function Task({ task, isChosen }: { task: TaskInfo; isChosen: boolean }) {
       }
       actions={
         <>
-          {has('running') && order('Pause')}
-          {has('paused') && order('Resume')}
+          {task.canPause && order('Pause')}
+          {task.canResume && order('Resume')}
           {order('Stop')}
         </>
       }
     >
       {isChosen ? (
-        <Paged<SubtaskInfo> route={path`tasks/${task.task}/subtasks`}>
+        <Paged<SubtaskInfo[]> route={path`tasks/${task.task}/subtasks`}>
           {(subtasks) => <Subtasks task={task.task} subtasks={subtasks} />}
         </Paged>
       ) : (
@@ -119,7 +118,7 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
     empty="This task has no subtasks."
     columns={[
       { name: 'Subtask', value: (one) => `${one.task}/${one.source}`, cell: (one) => one.source },
-      { name: 'State', value: (one) => stageOf(one)[1], cell: (one) => <State of={stageOf(one)} /> },
+      { name: 'State', value: (one) => one.status, cell: (one) => <Status of={one} /> },
       { name: 'Worker', value: (one) => one.worker },
       { name: 'Progress', value: (one) => one.percent, cell: (one) => <Progress percent={one.percent} /> },
       { name: 'Rows', kind: 'figure', value: (one) => one.rows },
@@ -128,7 +127,7 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
         name: 'Delay',
         kind: 'figure',
         value: (one) => one.delay,
-        cell: (one) => one.delay !== null && duration(one.delay),
+        cell: delayOf,
       },
       {
         name: 'Details',
@@ -141,7 +140,7 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
 )
 
 const Where = ({
-  subtask: { unit, position, lock, code, reason, warnings, since, nextTry },
+  subtask: { task, source, unit, position, lock, code, reason, warnings, since, nextTry },
 }: {
   subtask: SubtaskInfo
 }) => (
@@ -156,7 +155,7 @@ const Where = ({
         ) : (
           <Prose text={reason} />
         )}{' '}
-        <ErrorCode code={code} />{' '}
+        <ErrorCode code={code} names={{ task, source }} />{' '}
         {since && (
           <div class="muted">
             for <Age of={since} />
@@ -167,7 +166,7 @@ const Where = ({
             )}
           </div>
         )}
-        {code && <Workaround code={code} after={reason} />}
+        {code && <Workaround code={code} after={reason} names={{ task, source }} />}
       </div>
     )}
     {warnings.map((warning) => (
@@ -175,6 +174,9 @@ const Where = ({
     ))}
   </>
 )
+
+// The last note of some operations is their result.
+const notesOf = ({ notes, result }: OperationInfo) => notes.filter((note) => note !== result)
 
 const Operations = ({ operations }: { operations: OperationInfo[] }) => (
   <Card title="Operations">
@@ -197,10 +199,10 @@ const Operations = ({ operations }: { operations: OperationInfo[] }) => (
         {
           name: 'Steps',
           kind: 'prose',
-          value: (one) => [...one.notes, one.result ?? `At step ${one.step}.`].join(' '),
+          value: (one) => [...notesOf(one), one.result ?? `At step ${one.step}.`].join(' '),
           cell: (one) => (
             <>
-              {one.notes.join(' ')} <b>{one.result ?? `At step ${one.step}.`}</b> <ErrorCode code={one.code} />
+              {notesOf(one).join(' ')} <b>{one.result ?? `At step ${one.step}.`}</b> <ErrorCode code={one.code} />
             </>
           ),
         },

@@ -28,8 +28,17 @@ export function Trees({ info }: { info: ClusterInfo }) {
     passes(one.member, ...(one.status?.trees.map((tree) => tree.reactor) ?? [])),
   )
   members.sort((a, b) => Number(b.place === 0) - Number(a.place === 0))
-  return members.length ? (
+  const lost = info.lost.filter((one) => passes(one.member, 'lost'))
+  return members.length + lost.length ? (
     <div class="columns wide">
+      {lost.map(({ root, member }) => (
+        <Card key={`lost ${root}${member}`} title={member} note={<Mark tone="warn">lost</Mark>}>
+          <p>
+            This member of <code>{root}</code> stopped unexpectedly. Start it again, or run{' '}
+            <code>ao member forget {member}</code>.
+          </p>
+        </Card>
+      ))}
       {members.map((member) => (
         <Member key={member.root + member.member} member={member} />
       ))}

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { staleness } from '../api/cluster'
 import type { Live } from '../api/live'
+import { Unfiltered } from './filter'
 import { Age } from './Time'
 
 interface CardProps {
@@ -8,7 +9,7 @@ interface CardProps {
   /** Beside the title. */
   note?: ComponentChildren
   actions?: ComponentChildren
-  /** Whether it shows what was just chosen elsewhere on the page; it then scrolls into view. */
+  /** Whether it shows what was just chosen elsewhere on the page; it then scrolls into view, and ignores the filter. */
   isDetail?: boolean
   children?: ComponentChildren
 }
@@ -22,7 +23,7 @@ export const Card = ({ title, note, actions, isDetail, children }: CardProps) =>
       {note}
       {actions && <div class="actions">{actions}</div>}
     </div>
-    {children}
+    {isDetail ? <Unfiltered>{children}</Unfiltered> : children}
   </section>
 )
 

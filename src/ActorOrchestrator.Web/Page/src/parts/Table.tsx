@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
+import { useContext, useState } from 'preact/hooks'
 import { cluster } from '../api/cluster'
 import { passes } from '../shell/route'
 import { Empty } from './Card'
 import { openDialog } from './Dialog'
+import { FiltersRows } from './filter'
 import { number } from './format'
 import { Prose } from './Prose'
 
@@ -27,6 +28,8 @@ interface TableProps<T> {
   id: (row: T) => string | number
   empty: ComponentChildren
   commands?: (row: T) => ComponentChildren
+  /** How many rows are shown at first. */
+  pageSize?: number
 }
 
 const compare = (a: Value, b: Value) =>
@@ -39,12 +42,13 @@ const forSheet = (value: Value) =>
   typeof value === 'number' ? value : (value ?? '').replace(/[\t\r\n]+/g, ' ').replace(/^\s*[=+\-@"]/, "'$&")
 
 /** Sortable, filtered by the page's filter, and copyable as TSV. On a phone each row is a block. */
-export function Table<T>({ label, rows, columns, id, empty, commands }: TableProps<T>) {
+export function Table<T>({ label, rows, columns, id, empty, commands, pageSize = rowsPerStep }: TableProps<T>) {
+  const filters = useContext(FiltersRows)
   const [order, setOrder] = useState<{ name: string; sign: number }>()
-  const [limit, setLimit] = useState(rowsPerStep)
+  const [limit, setLimit] = useState(pageSize)
   const [isCopied, setCopied] = useState(false)
   const by = columns.find((column) => column.name === order?.name)
-  const chosen = rows.filter((row) => passes(...columns.map((column) => column.value(row))))
+  const chosen = rows.filter((row) => !filters || passes(...columns.map((column) => column.value(row))))
   if (by && order) chosen.sort((a, b) => order.sign * compare(by.value(a), by.value(b)))
   if (!chosen.length) return <Empty>{rows.length ? 'Nothing here matches the filter.' : empty}</Empty>
   const commandsOf = cluster.value.data?.allowsCommands ? commands : undefined

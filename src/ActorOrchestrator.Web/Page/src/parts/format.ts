@@ -34,6 +34,29 @@ export const shortened = (text: string, length: number) =>
 
 export const sentence = (text: string) => `${text.replace(/\.$/, '')}.`
 
+const invisible = /[\p{C}\p{Z}]/u
+
+/** A name as it is; in quotation marks and with escapes, if HTML would hide some of its characters. */
+export function exact(name: string) {
+  // A joiner is part of many emoji and scripts.
+  const isPlain = !/^ | $| {2}/.test(name) && !invisible.test(name.replace(/[ \u200c\u200d]/g, ''))
+  const escaped = (letter: string) => (letter === ' ' ? '␣' : `\\u{${letter.codePointAt(0)?.toString(16)}}`)
+  return isPlain ? name : `"${name.replace(new RegExp(invisible, 'gu'), escaped)}"`
+}
+
+/** JSON with the characters that its writer has escaped without need. Invisible ones stay escaped. */
+export const unescaped = (json: string) =>
+  json.replace(/\\ud[89ab][\da-f]{2}\\ud[c-f][\da-f]{2}|\\u[\da-f]{4}|\\./gi, (sequence) => {
+    if (!/^\\u./.test(sequence)) return sequence
+    const letter = String.fromCharCode(
+      ...sequence
+        .split(/\\u/i)
+        .slice(1)
+        .map((hex) => Number.parseInt(hex, 16)),
+    )
+    return invisible.test(letter) ? sequence : JSON.stringify(letter).slice(1, -1)
+  })
+
 /** JSON on several lines; other text stays as it is. Numbers keep all their digits, which parsing would lose. */
 export function indented(text: string) {
   try {
@@ -43,7 +66,7 @@ export function indented(text: string) {
   }
   let depth = 0
   const line = () => `\n${'  '.repeat(Math.min(depth, 20))}`
-  return text.replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
+  return unescaped(text).replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
     if (token === '{' || token === '[') depth++
     else if (token === '}' || token === ']') depth--
     else if (token !== ',') return token === ':' ? ': ' : token.trim()

@@ -7,6 +7,7 @@ import { Card, Empty } from '../parts/Card'
 import { Dialog } from '../parts/Dialog'
 import { Mark } from '../parts/Mark'
 import { Age } from '../parts/Time'
+import { targetOf } from './alerts'
 import { showHelp, switchTheme } from './keyboard'
 import { type Page, pagesOf } from './pages'
 import { linkTo, pageName, parameter, setFilter } from './route'
@@ -66,7 +67,7 @@ function Menu({ info }: { info?: ClusterInfo }) {
       </div>
       <nav aria-label="Pages">
         {pagesOf(info).map((page) => {
-          const count = info?.concerns.filter((one) => one.area === page.area).length
+          const count = info?.concerns.filter((one) => targetOf(one).page === page.name).length
           return (
             <a
               key={page.name}

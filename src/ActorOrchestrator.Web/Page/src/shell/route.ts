@@ -25,7 +25,10 @@ export const linkWith = (parameters: Parameters) =>
   linkTo(pageName.value, { ...Object.fromEntries(new URLSearchParams(parts.value[2])), ...parameters })
 
 export function setFilter(text: string) {
-  history.replaceState(null, '', linkWith({ q: text || undefined }))
+  // Every list returns to its first page.
+  const positions = [...new URLSearchParams(parts.value[2]).keys()].filter((name) => /Offset$|^from$/.test(name))
+  const firstPages = Object.fromEntries(positions.map((name) => [name, undefined]))
+  history.replaceState(null, '', linkWith({ ...firstPages, q: text || undefined }))
   hash.value = location.hash
 }
 
