@@ -24,6 +24,7 @@ public sealed class CauseTests(Ledger ledger, Browser browser) : IClassFixture<L
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_failing_reminders_of_a_kind_are_retried()
     {
         await ledger.Accounts.CallAsync("bob", new Ledger.FailLater());

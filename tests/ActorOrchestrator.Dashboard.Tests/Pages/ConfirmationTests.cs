@@ -52,6 +52,7 @@ public sealed class ConfirmationTests(Ledger ledger, Browser browser) : IClassFi
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_deletion_of_an_entity_with_a_failing_command_is_refused_instead_of_happening_later()
     {
         await ledger.Accounts.EnqueueAsync("eve", new Ledger.Fail(IsPermanent: false), id: "stuck");
@@ -66,6 +67,7 @@ public sealed class ConfirmationTests(Ledger ledger, Browser browser) : IClassFi
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_refused_key_keeps_its_typed_value_and_a_dialog_ends_with_its_page()
     {
         await ledger.Store.Etcd.Kv.PutAsync("/app/taken", "1");

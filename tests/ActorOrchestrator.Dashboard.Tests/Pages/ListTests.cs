@@ -44,8 +44,15 @@ public sealed class ListTests(Ledger ledger, Browser browser) : IClassFixture<Le
         await tab.Page.Locator("#filter").FillAsync("bad-159");
         await Expect(tab.Rows(Table)).ToContainTextAsync(["bad-159"]);
 
-        string last = (await ledger.App.GetAsync("entities/backlog?kind=accounts&offset=59&limit=1")).Rows("id");
-        Assert.NotEmpty(last);
+        // Without a search, only the entries of the page are read.
+        int total = (await ledger.App.GetAsync("entities/backlog?kind=accounts&limit=100")).AsArray().Count;
+        Assert.InRange(total, 60, 61);
+        Assert.Single((await ledger.App.GetAsync($"entities/backlog?kind=accounts&offset={total - 1}")).AsArray());
+
+        // An outage must not store a stack trace in every message: each of the two partitions keeps 20.
+        IEnumerable<KeyValue> stored =
+            (await ledger.Store.Etcd.Kv.GetAsync(KeyRange.Prefix("/app/__ao__/jobs/entity/inbox/"))).Kvs;
+        Assert.InRange(stored.Count(entry => entry.Value.ToStringUtf8().Contains("stackTrace")), 20, 40);
     }
 
     [Theory]
@@ -61,6 +68,7 @@ public sealed class ListTests(Ledger ledger, Browser browser) : IClassFixture<Le
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task No_key_is_skipped_and_the_filter_reaches_those_of_later_pages()
     {
         await Task.WhenAll(Enumerable.Range(100, 205)

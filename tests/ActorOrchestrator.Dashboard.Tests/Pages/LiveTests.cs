@@ -155,6 +155,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_token_is_not_called_rejected_while_the_server_has_not_answered()
     {
         using var secret = new SecretFile();
@@ -171,6 +172,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_badge_of_a_lost_member_leads_to_it()
     {
         await using App member = await _store.JoinAsync("a");
@@ -184,6 +186,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_terms_of_the_feeds_cluster_are_not_listed_as_those_of_the_migration()
     {
         await using App capture = await App.StartAsync((builder, address) => builder.Services.AddChangeCapture(

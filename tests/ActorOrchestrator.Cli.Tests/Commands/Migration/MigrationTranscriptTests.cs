@@ -196,7 +196,7 @@ public sealed class MigrationTranscriptTests
             keys.Journal,
             ("0005-sch-00001", new(now - 60_000, 5, "sch", "source:east", "n1 is free")
             {
-                Explain = ["n2: X1 It is offline."],
+                Explain = ["n2: It is offline."],
             }),
             ("0009-sch-00001", new(now - 1_000, 5, "sch", "worker:n2", "its session has ended")));
     }
