@@ -41,6 +41,7 @@ internal static class Parameters
     public static string? Meaning(string name, IEnumerable<IWebModule> modules) => name switch
     {
         "after" => "Only events or entities after this id. The header Last-Event-ID does the same for a stream.",
+        "asOf" => "From the preview. Dead letters that have arrived since then are left alone.",
         "code" => "Such as AO-API-9501.",
         "dueAt" => "The due time of the failed run to retry. The default is the run that failed last.",
         "dryRun" => "If true, reports what would happen without changing anything.",
@@ -53,7 +54,7 @@ internal static class Parameters
         "inbox" => "Only jobs whose inbox holds such an entry.",
         "key" => @"A key. Write \\ for a backslash, and \xNN for a byte.",
         "kind" => "A kind, as it was named in AddJobs or AddEntities.",
-        "limit" => "At most so many. Except for entities, the worst come first, and X-Total-Count counts all.",
+        "limit" => "At most so many. Except for ids, the worst come first, and X-Total-Count counts all.",
         "member" => "The name of a member.",
         "offset" => "How many to leave out at the beginning.",
         "order" => "The action to perform.",
@@ -63,7 +64,7 @@ internal static class Parameters
         "revision" => "The revision to read at; the newest by default.",
         "root" => "The root of the member, if two of that name are shown.",
         "schedule" => "The name of a schedule.",
-        "search" => "Only those with this text in their name, state, member or reason.",
+        "search" => "Only those with this text in their name, state, member or reason; ids must begin with it.",
         "since" => "Only entries after this time.",
         "state" => "Only jobs in this state.",
         "task" => "The name of a task.",
