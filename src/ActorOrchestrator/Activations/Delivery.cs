@@ -39,7 +39,7 @@ public interface IDelivery
 /// <summary>A durable command or a reminder, as the actor of a job receives it.</summary>
 /// <typeparam name="T">The type that was registered with <c>AddMessage</c>.</typeparam>
 /// <example><code>
-/// ReceiveAsync&lt;Delivery&lt;Charge&gt;&gt;(d => job.SaveAsync(balance += d.Message.Cents, acknowledge: d));
+/// ReceiveAsync&lt;Delivery&lt;Import&gt;&gt;(d => job.SaveAsync(imported += d.Message.Rows, acknowledge: d));
 /// </code></example>
 public sealed class Delivery<T> : IDelivery, ITicketed, IInnerMessage
 {

@@ -72,7 +72,7 @@ public interface IJob<out TValue> : IJob
     /// <example><code>
     /// while (await job.ReceiveAsync() is { } delivery)
     /// {
-    ///     await job.SaveAsync(balance += ((Charge)delivery.Message).Cents, acknowledge: delivery);
+    ///     await job.SaveAsync(imported += ((Import)delivery.Message).Rows, acknowledge: delivery);
     /// }
     /// </code></example>
     Task<IDelivery?> ReceiveAsync();

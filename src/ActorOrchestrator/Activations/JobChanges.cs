@@ -6,9 +6,9 @@ namespace ActorOrchestrator;
 /// its own reminders. Not thread-safe.</summary>
 /// <remarks>A save can have up to 20 commands and reminders, with 256 KiB in total.</remarks>
 /// <example><code>
-/// await job.SaveAsync(balance -= d.Message.Cents, new JobChanges()
+/// await job.SaveAsync(imported += d.Message.Rows, new JobChanges()
 ///     .Acknowledge(d)
-///     .Enqueue("accounts", d.Message.To, new Credit(d.Message.Cents)));
+///     .Enqueue("indexers", "main", new IndexRows(d.Message.Rows)));
 /// </code></example>
 public sealed class JobChanges
 {
