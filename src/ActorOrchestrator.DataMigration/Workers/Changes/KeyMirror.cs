@@ -14,16 +14,15 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
     public static SyncState Mark(SyncState before, LogEvent.Ddl ddl, SyncStep step, string? replacement)
     {
         ImmutableSortedDictionary<TableName, SyncTable> tables = step.State.Tables;
-        if (!ReferenceEquals(before.Tables, tables))
+        foreach ((TableName name, SyncTable? former, SyncTable? table) in TableChanges.Between(before.Tables, tables))
         {
-            tables = tables.SetItems(
-                from table in tables
-                let former = before.Tables.GetValueOrDefault(table.Key)?.Schema
-                where !table.Value.IsDropped && !ReferenceEquals(former, table.Value.Schema)
-                let isFiltered = step.Ddls.IsEmpty && former?.Indexes.SequenceEqual(table.Value.Schema.Indexes) is false
-                let isCustomized = table.Value.IsCustomized || isFiltered
-                select KeyValuePair.Create(
-                    table.Key, table.Value with { NeedsComparison = true, IsCustomized = isCustomized }));
+            if (table is { IsDropped: false } && !ReferenceEquals(former?.Schema, table.Schema))
+            {
+                bool isFiltered =
+                    step.Ddls.IsEmpty && former?.Schema.Indexes.SequenceEqual(table.Schema.Indexes) is false;
+                tables = tables.SetItem(
+                    name, table with { NeedsComparison = true, IsCustomized = table.IsCustomized || isFiltered });
+            }
         }
 
         if (replacement is not null)

@@ -53,19 +53,10 @@ internal static class SyncNotes
         SyncState whole = now.Wait is { Operation: 0 } ? now with { Wait = null } : now;
         var notes = ImmutableArray.CreateBuilder<KeyValuePair<string, string?>>();
         notes.Add(new(Whole, JsonSerializer.Serialize(whole, SyncJson.Default.SyncState)));
-        if (!ReferenceEquals(stored?.Tables, now.Tables))
-        {
-            foreach ((TableName name, SyncTable table) in now.Tables)
-            {
-                if (!ReferenceEquals(stored?.Tables.GetValueOrDefault(name), table))
-                {
-                    notes.Add(new($"{Table}{name}", JsonSerializer.Serialize(table, SyncJson.Default.SyncTable)));
-                }
-            }
-
-            notes.AddRange(stored?.Tables.Keys.Where(name => !now.Tables.ContainsKey(name))
-                .Select(name => KeyValuePair.Create($"{Table}{name}", (string?)null)) ?? []);
-        }
+        notes.AddRange(
+            from change in TableChanges.Between(stored?.Tables ?? now.Tables.Clear(), now.Tables)
+            let note = change.After is null ? null : JsonSerializer.Serialize(change.After, SyncJson.Default.SyncTable)
+            select KeyValuePair.Create($"{Table}{change.Name}", note));
 
         if (!ReferenceEquals(stored?.Uncopied ?? ImmutableSortedSet<TableName>.Empty, now.Uncopied))
         {
