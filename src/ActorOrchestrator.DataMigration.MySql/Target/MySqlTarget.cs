@@ -21,6 +21,9 @@ internal sealed class MySqlTarget : IServerTarget
     private readonly BatchWriter _writer;
     private readonly DdlExecutor _ddls;
     private readonly RepairMarks _repairs;
+    private readonly TimeProvider _time;
+    private ImmutableArray<string> _repairWarnings = [];
+    private long? _repairsReadAt;
     private long _number;
 
     public MySqlTarget(ConnectorContext context)
@@ -31,6 +34,7 @@ internal sealed class MySqlTarget : IServerTarget
         _writer = new BatchWriter(context, _lanes, _store);
         _ddls = new DdlExecutor(context, _store);
         _repairs = new RepairMarks(context.Config);
+        _time = context.Time;
     }
 
     public BatchOptions Batching { get; } = new(TargetLimits.BatchRows, TargetLimits.BatchBytes, ReadsAhead: true);
@@ -72,11 +76,15 @@ internal sealed class MySqlTarget : IServerTarget
     public async ValueTask<ImmutableArray<string>> GetWarningsAsync(
         IEnumerable<TableName> tables, CancellationToken cancellationToken)
     {
-        ImmutableArray<string> found = [];
-        await ExplainedAsync(async () => found =
-            [.. await _repairs.WarningsAsync(_lanes[0], _store.Life, cancellationToken).ConfigureAwait(false)])
-            .ConfigureAwait(false);
-        return _ddls.Warning is { } refused ? found.Insert(0, refused) : found;
+        if (_repairsReadAt is not { } at || _time.GetElapsedTime(at) >= TargetLimits.RepairMarksAge)
+        {
+            await ExplainedAsync(async () => _repairWarnings =
+                [.. await _repairs.WarningsAsync(_lanes[0], _store.Life, cancellationToken).ConfigureAwait(false)])
+                .ConfigureAwait(false);
+            _repairsReadAt = _time.GetTimestamp();
+        }
+
+        return _ddls.Warning is { } refused ? _repairWarnings.Insert(0, refused) : _repairWarnings;
     }
 
     public async ValueTask<ImmutableArray<(TableName Table, string Problem)>> FindTriggersAsync(

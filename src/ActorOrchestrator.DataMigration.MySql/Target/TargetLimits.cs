@@ -53,6 +53,9 @@ internal static class TargetLimits
     /// <summary>DDLs that are kept for people to read; older ones are deleted.</summary>
     public const int DdlHistory = 10_000;
 
+    /// <summary>DDLs between two searches for older ones, since each search reads the whole history.</summary>
+    public const int DdlsPerPruning = 100;
+
     /// <summary>Kinds of changes that are remembered; beyond it all are worked out again.</summary>
     public const int Shapes = 10_000;
 
@@ -61,4 +64,7 @@ internal static class TargetLimits
 
     /// <summary>How often triggers are looked for: a new one does not show in the definition of its table.</summary>
     public static readonly TimeSpan TriggerAge = TimeSpan.FromMinutes(1);
+
+    /// <summary>For how long the marks of repairs are not read again: warnings are asked for after each DDL.</summary>
+    public static readonly TimeSpan RepairMarksAge = TimeSpan.FromSeconds(10);
 }

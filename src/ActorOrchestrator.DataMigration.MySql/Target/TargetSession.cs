@@ -94,6 +94,14 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
         return answers;
     }
 
+    /// <summary>Executes statements in one packet. If one fails, the list has the answers to those before it.</summary>
+    public Task ExecuteAsync(string sql, List<Answer> answers, CancellationToken stop) =>
+        AskAsync(sql, AnswerTimeout, stop, answers);
+
+    /// <summary>The same for statements that may take hours.</summary>
+    public Task ExecuteWithoutLimitAsync(string sql, List<Answer> answers, CancellationToken stop) =>
+        AskAsync(sql, Timeout.InfiniteTimeSpan, stop, answers);
+
     /// <summary>The rows of all results, as texts; NULL is empty. For small answers.</summary>
     public async Task<List<string[]>> QueryAsync(string sql, CancellationToken stop) =>
         [.. (await AskAsync(sql, AnswerTimeout, stop).ConfigureAwait(false)).SelectMany(answer => answer.Rows)];
@@ -121,9 +129,10 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
     /// <inheritdoc cref="FlightChannel.DisposeAsync"/>
     public ValueTask DisposeAsync() => channel.DisposeAsync();
 
-    private Task<List<Answer>> AskAsync(string sql, TimeSpan timeout, CancellationToken stop) =>
+    private Task<List<Answer>> AskAsync(
+        string sql, TimeSpan timeout, CancellationToken stop, List<Answer>? answers = null) =>
         Encoding.UTF8.GetByteCount(sql) is var bytes && Server.Takes(bytes)
-            ? channel.QueryAsync(sql, timeout, stop)
+            ? channel.QueryAsync(sql, timeout, stop, answers)
             : throw ServerErrors.TooLarge("A statement", bytes, Server);
 
     // A generated key would be a column that the source lacks, and would be in the way of the source's own key.

@@ -24,11 +24,13 @@ internal sealed class FlightChannel(PacketChannel channel) : IAsyncDisposable
     /// and other servers of this protocol need not expect it.</summary>
     public bool HasBulk => channel.HasBulk;
 
-    /// <summary>Runs statements with small results.</summary>
+    /// <summary>Runs statements with small results. The server stops at the first that fails; a caller that needs the
+    /// answers before that one passes the list.</summary>
     /// <returns>An answer for each.</returns>
-    public async Task<List<Answer>> QueryAsync(string sql, TimeSpan silence, CancellationToken stop)
+    public async Task<List<Answer>> QueryAsync(
+        string sql, TimeSpan silence, CancellationToken stop, List<Answer>? answers = null)
     {
-        List<Answer> answers = [];
+        answers ??= [];
         Begin(silence);
         try
         {

@@ -40,7 +40,47 @@ public sealed class TargetDdlContract(ServerFixture fixture) : TargetScene(fixtu
             isCut = proxy.IsCut;
         }
 
-        Assert.True(round > 20);
+        Assert.True(round > 10);
+    }
+
+    [Fact]
+    public async Task A_ddl_whose_mark_fails_is_not_taken_for_a_refused_one()
+    {
+        await SwappableAsync();
+        DdlChange[] swap = Ddl(Swap);
+        (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
+        proxy.Rewrite = sql => sql.Replace("SET state='executed'", "SET no_such_column=1", StringComparison.Ordinal);
+
+        await FailsAsync("AO-TGT-4707", "no_such_column", () => worker.ExecuteAsync(swap));
+        await (await WorkerAsync()).ExecuteAsync(swap);
+
+        Assert.Equal(("2|1", "executed"), (await RowsAsync("x,y"), await HistoryAsync()));
+    }
+
+    [Fact]
+    public async Task A_former_worker_stores_no_intent_and_executes_no_ddl()
+    {
+        await SwappableAsync();
+        TestWorker worker = await WorkerAsync();
+        await worker.ExecuteAsync(Ddl("ALTER TABLE t ADD z INT COMMENT '😀'"));
+        await SqlAsync("UPDATE dm_meta.ao_checkpoint c JOIN dm_meta.ao_owner o ON c.subtask=o.subtask "
+            + $"SET c.epoch=9, o.epoch=9 WHERE task='{Schema}'");
+
+        await FailsAsync("AO-WRK-4231", "epoch 9", () => worker.ExecuteAsync(Ddl(Swap)));
+
+        Assert.Equal(("1|2", "executed"), (await RowsAsync("x,y"), await HistoryAsync()));
+    }
+
+    [Fact]
+    public async Task A_ddl_waits_while_another_worker_has_the_lock_of_its_table()
+    {
+        await SwappableAsync();
+        (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
+        proxy.Rewrite = sql => sql.Replace("SELECT GET_LOCK(", "SELECT 0*GET_LOCK(", StringComparison.Ordinal);
+
+        await FailsAsync("AO-TGT-4706", "another worker's DDL", () => worker.ExecuteAsync(Ddl(Swap)));
+
+        Assert.Equal(("1|2", null), (await RowsAsync("x,y"), await HistoryAsync()));
     }
 
     [Fact]
@@ -49,7 +89,7 @@ public sealed class TargetDdlContract(ServerFixture fixture) : TargetScene(fixtu
         await SwappableAsync();
         DdlChange[] swap = Ddl(Swap);
         (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
-        proxy.CutAt(1, Fate.CutBefore, "ALTER");
+        proxy.CutAt(1, Fate.CutBefore, "SET timestamp");
         await Assert.ThrowsAsync<RunnerException>(() => worker.ExecuteAsync(swap));
 
         await SqlAsync("INSERT INTO t VALUES (50,1,2);ALTER TABLE t ADD by_hand INT");
@@ -81,7 +121,7 @@ public sealed class TargetDdlContract(ServerFixture fixture) : TargetScene(fixtu
         await next.ExecuteAsync(ddl);
 
         await Assert.ThrowsAsync<RunnerException>(() => running);
-        Assert.DoesNotContain(seen.Queries, sql => sql.StartsWith("ALTER", StringComparison.Ordinal));
+        Assert.DoesNotContain(seen.Queries, sql => sql.Contains("ALTER TABLE", StringComparison.Ordinal));
         Assert.Equal(("3", "executed"), (await RowsAsync("z"), await HistoryAsync()));
     }
 

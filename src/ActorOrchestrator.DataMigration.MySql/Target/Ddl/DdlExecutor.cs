@@ -3,11 +3,13 @@ using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 
 /// <summary>Executes each DDL once, although a DDL commits by itself (decision 0013).</summary>
-/// <remarks>After a failure the session has to be closed: it may hold a table's lock and a DDL's settings.</remarks>
+/// <remarks>A DDL takes three round trips: the lock with all reads, the fenced intent, and the statement with its mark.
+/// After a failure the session has to be closed: it may hold a table's lock and a DDL's settings.</remarks>
 internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore store)
 {
     private const int TableAccessDenied = 1142;
@@ -62,11 +64,18 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                 await TakeKeyNamesAsync(session, step.Target, keys, batch.Follows, stop).ConfigureAwait(false);
             }
 
-            string name = LockNameOf(step.Target);
-            await LockAsync(session, step.Target, name, stop).ConfigureAwait(false);
+            string unlock = $"DO RELEASE_LOCK({LockNameOf(step.Target)}),RELEASE_LOCK({keysLock})";
+            bool isUnlocked = false;
             try
             {
-                await ExecuteAsync(session, step, id, batch.Follows, stop).ConfigureAwait(false);
+                LockedTable table = await LockAndReadAsync(session, step.Target, id, stop).ConfigureAwait(false);
+
+                // After a failed start an operator may well drop the tables that it has left.
+                if (!table.IsStepDone || (table.Shown is null && step.Kind is DdlKind.CreateTable))
+                {
+                    isUnlocked = await ExecuteAsync(session, step, id, table, batch.Follows, unlock, stop)
+                        .ConfigureAwait(false);
+                }
             }
             catch (RunnerException refused)
                 when (step.Origin is { IsCorrection: true } && refused.Code is RefusedCode or DdlStep.MisfitCode)
@@ -81,24 +90,38 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                 }
             }
 
-            await session.ExecuteAsync($"DO RELEASE_LOCK({name}),RELEASE_LOCK({keysLock})", stop).ConfigureAwait(false);
+            if (!isUnlocked)
+            {
+                await session.ExecuteAsync(unlock, stop).ConfigureAwait(false);
+            }
+
             closing.Add(_log.CloseSql(id));
         }
 
-        await _log.PruneAsync(session, stop).ConfigureAwait(false);
+        await _log.PruneAsync(session, closing.Count, stop).ConfigureAwait(false);
         return closing;
     }
 
     private static string LockNameOf(TableName table) => $"'ao:{SqlText.Digest($"{table}".ToUpperInvariant())}'";
 
-    private static async Task LockAsync(TargetSession session, TableName table, string name, CancellationToken stop)
+    /// <summary>Queries that each select 1 if the lock is taken.</summary>
+    private static string[] LockQueries(TargetSession session, TableName table, string name)
     {
         // A DDL of TiDB outlives its session, and with it the lock.
-        string jobs = $"SELECT COUNT(*) FROM information_schema.DDL_JOBS WHERE DB_NAME={Quoted.Text(table.Schema)} "
+        string idle = $"SELECT COUNT(*)=0 FROM information_schema.DDL_JOBS WHERE DB_NAME={Quoted.Text(table.Schema)} "
             + $"AND TABLE_NAME={Quoted.Text(table.Table)} AND STATE NOT IN ('synced','cancelled','rollback done')";
         string take = $"SELECT GET_LOCK({name},{TargetLimits.LockSeconds})";
-        if (await session.NumberAsync(take, stop).ConfigureAwait(false) is not 1
-            || (session.Server.IsTiDb && await session.NumberAsync(jobs, stop).ConfigureAwait(false) > 0))
+        return session.Server.IsTiDb ? [take, idle] : [take];
+    }
+
+    private static bool IsTrue(Answer answer) => answer.Rows is [["1"]];
+
+    private static async Task LockAsync(TargetSession session, TableName table, string name, CancellationToken stop) =>
+        RequireLock(table, await session.ExecuteAsync(LockQueries(session, table, name), stop).ConfigureAwait(false));
+
+    private static void RequireLock(TableName table, IEnumerable<Answer> answers)
+    {
+        if (!answers.All(IsTrue))
         {
             throw new RunnerException(
                 "AO-TGT-4706",
@@ -167,7 +190,9 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             if (shown is not null && ForeignKeyNames.RenameSql(table, shown, changes) is { } sql)
             {
                 // The new names must not be taken for the effect of an interrupted DDL.
-                await _log.SettleAsync(session, table, shown, stop).ConfigureAwait(false);
+                List<string[]> interrupted =
+                    await session.QueryAsync(_log.InterruptedSql(table), stop).ConfigureAwait(false);
+                await _log.SettleAsync(session, interrupted, shown, stop).ConfigureAwait(false);
                 await store.HoldAsync(session, follows, stop).ConfigureAwait(false);
                 await session.QueryWithoutLimitAsync($"COMMIT;{sql}", stop).ConfigureAwait(false);
             }
@@ -192,23 +217,48 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         }
     }
 
-    private async Task ExecuteAsync(
-        TargetSession session, DdlStep step, string id, long follows, CancellationToken stop)
+    /// <summary>Takes the lock of a table, reads what a step depends on, and decides interrupted DDLs.</summary>
+    private async Task<LockedTable> LockAndReadAsync(
+        TargetSession session, TableName table, string id, CancellationToken stop)
     {
-        string? table = await ShowCreateAsync(session, step.Target, stop).ConfigureAwait(false);
-        await _log.SettleAsync(session, step.Target, table, stop).ConfigureAwait(false);
-
-        // After a failed start an operator may well drop the tables that it has left.
-        if (await _log.IsDoneAsync(session, id, stop).ConfigureAwait(false)
-            && (table is not null || step.Kind is not DdlKind.CreateTable))
+        // These come last, because the server skips the rest of the request if the table does not exist.
+        string[] ofTable = table.Table is "" ? [] : [$"SHOW CREATE TABLE {table}", $"SELECT 1 FROM {table} LIMIT 1"];
+        string[] locking = LockQueries(session, table, LockNameOf(table));
+        string[] queries = [.. locking, _log.InterruptedSql(table), _log.IsDoneSql(id), .. ofTable];
+        int shownAt = queries.Length - ofTable.Length;
+        List<Answer> answers = [];
+        try
         {
-            return;
+            await session.ExecuteAsync(string.Join(';', queries), answers, stop).ConfigureAwait(false);
+        }
+        catch (BinlogException failure) when (!answers.Take(locking.Length).All(IsTrue)
+            || (answers.Count == shownAt && ServerErrors.Classify(failure) is Trouble.NoTable))
+        {
+            // Either the table does not exist, or a read has waited for the DDL of the lock's holder.
         }
 
-        bool hasRows = table is not null
-            && await session.NumberAsync($"SELECT 1 FROM {step.Target} LIMIT 1", stop).ConfigureAwait(false) is 1;
+        RequireLock(table, answers.Take(locking.Length));
+        bool exists = answers.Count > shownAt;
+        string? shown = exists ? answers[shownAt].Rows[0][1] : null;
+        List<string[]> interrupted = answers[locking.Length].Rows;
+        bool isDone = IsTrue(answers[locking.Length + 1]);
+        if (interrupted is not [])
+        {
+            await _log.SettleAsync(session, interrupted, shown, stop).ConfigureAwait(false);
+            isDone = await session.NumberAsync(_log.IsDoneSql(id), stop).ConfigureAwait(false) is 1;
+        }
+
+        return new LockedTable(shown, HasRows: exists && IsTrue(answers[shownAt + 1]), isDone);
+    }
+
+    /// <returns>Whether a statement was needed, and <paramref name="unlock"/> was sent with it.</returns>
+    private async Task<bool> ExecuteAsync(
+        TargetSession session, DdlStep step, string id, LockedTable locked, long follows, string unlock,
+        CancellationToken stop)
+    {
+        string? table = locked.Shown;
         ServerDialect dialect = session.Server.Dialect;
-        string? sql = step.Plan(table, dialect, hasRows);
+        string? sql = step.Plan(table, dialect, locked.HasRows);
         if (sql is not null)
         {
             bool shortensAlike = session.Server.CanShortenTimes(step.Session?.TruncatesFractions);
@@ -232,23 +282,33 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         string add = sql is null
             ? _log.AddSql(id, step.Target, step.Position, string.Join("; ", step.Sql), IntentLog.AlreadyApplied)
             : _log.AddSql(id, step.Target, step.Position, sql, IntentLog.Intended, TableFingerprint.Of(table, sql));
-        await store.HoldAsync(session, follows, stop).ConfigureAwait(false);
-        long intent = await session.NumberAsync($"{add};COMMIT;SELECT LAST_INSERT_ID()", stop).ConfigureAwait(false);
+        long intent = await store.InsertAsync(session, follows, add, stop).ConfigureAwait(false);
+        if (sql is null)
+        {
+            return false;
+        }
+
         try
         {
-            await (sql is null ? Task.CompletedTask : RunAsync(session, step, sql, intent, stop)).ConfigureAwait(false);
+            await RunAsync(session, step, sql, intent, unlock, stop).ConfigureAwait(false);
+            return true;
         }
         catch (BinlogException denied) when (!step.DefersKeys && denied.ServerError is TableAccessDenied
-            && sql!.Contains(" REFERENCES ", StringComparison.Ordinal))
+            && sql.Contains(" REFERENCES ", StringComparison.Ordinal))
         {
             // MySQL wants the privilege REFERENCES, which a task needs only for cascades.
             await session.ExecuteAsync(_log.ForgetSql(intent), stop).ConfigureAwait(false);
-            await ExecuteAsync(session, step with { DefersKeys = true }, id, follows, stop).ConfigureAwait(false);
+            return await ExecuteAsync(session, step with { DefersKeys = true }, id, locked, follows, unlock, stop)
+                .ConfigureAwait(false);
         }
     }
 
-    private async Task RunAsync(TargetSession session, DdlStep step, string sql, long intent, CancellationToken stop)
+    private async Task RunAsync(
+        TargetSession session, DdlStep step, string sql, long intent, string unlock, CancellationToken stop)
     {
+        string[] executing = [SettingsOf(step, session.Server), sql];
+        string[] marking = ["SET timestamp=DEFAULT,time_zone='+00:00'", _log.DoneSql(intent), unlock];
+        List<Answer> answers = [];
         try
         {
             // CREATE DATABASE waits for every running DDL in it, even if it has nothing to do.
@@ -260,17 +320,19 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                     .ConfigureAwait(false);
             }
 
-            await session.ExecuteAsync(SettingsOf(step, session.Server), stop).ConfigureAwait(false);
-            await session.QueryWithoutLimitAsync(sql, stop).ConfigureAwait(false);
+            // If only the mark fails, the DDL has been executed, and its intent has to stay.
+            await session.ExecuteWithoutLimitAsync(string.Join(';', [.. executing, .. marking]), answers, stop)
+                .ConfigureAwait(false);
         }
-        catch (BinlogException failure) when (session.IsOpen && ServerErrors.IsRefusal(failure))
+        catch (BinlogException failure)
+            when (answers.Count < executing.Length && session.IsOpen && ServerErrors.IsRefusal(failure))
         {
             // What the operator does to the table next must not be taken for the effect of this statement.
             await session.ExecuteAsync(_log.ForgetSql(intent), stop).ConfigureAwait(false);
             throw Refused(RefusedCode, step, sql, ServerErrors.TextOf(failure), failure);
         }
-
-        await session.ExecuteAsync($"SET timestamp=DEFAULT,time_zone='+00:00';{_log.DoneSql(intent)}", stop)
-            .ConfigureAwait(false);
     }
+
+    /// <param name="Shown">Its SHOW CREATE TABLE; null if it does not exist, and for a database.</param>
+    private readonly record struct LockedTable(string? Shown, bool HasRows, bool IsStepDone);
 }

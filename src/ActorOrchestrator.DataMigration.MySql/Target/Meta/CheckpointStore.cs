@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target.Meta;
 
@@ -90,11 +91,20 @@ internal sealed class CheckpointStore(ConnectorContext context)
         isPassing: true);
 
     /// <summary>Begins a fenced transaction that leaves the checkpoint where it is.</summary>
-    public async Task HoldAsync(TargetSession session, long follows, CancellationToken stop)
+    public Task HoldAsync(TargetSession session, long follows, CancellationToken stop) =>
+        HoldAsync(session, follows, [], stop);
+
+    /// <summary>Commits a row behind the fence in one round trip, and leaves the checkpoint where it is.</summary>
+    /// <remarks>The server continues after a fence that finds no row. So the row is selected from the checkpoint on the
+    /// fence's condition, and a former worker commits nothing.</remarks>
+    /// <param name="insert">An INSERT that ends with a SELECT of constants.</param>
+    /// <returns>The AUTO_INCREMENT value of the row.</returns>
+    public async Task<long> InsertAsync(TargetSession session, long follows, string insert, CancellationToken stop)
     {
-        string[] begin = Begin(0, follows, follows, ServerTraits.LockWaits(TargetLimits.LockSeconds));
-        long found = (await session.ExecuteAsync(begin, stop).ConfigureAwait(false))[^1].Found;
-        await CheckFenceAsync(session, found, follows, stop).ConfigureAwait(false);
+        string[] statements =
+            [$"{insert} FROM {Tables.Checkpoint} WHERE {FenceOf(0, follows)}", "COMMIT", "SELECT LAST_INSERT_ID()"];
+        List<Answer> answers = await HoldAsync(session, follows, statements, stop).ConfigureAwait(false);
+        return TargetSession.Number(answers[^1].Rows[0][0]);
     }
 
     public IEnumerable<string> NoteStatements(DownstreamBatch batch) =>
@@ -104,12 +114,23 @@ internal sealed class CheckpointStore(ConnectorContext context)
             ? $"DELETE FROM {Tables.Note} WHERE subtask={Id} AND id='{id}'"
             : $"REPLACE INTO {Tables.Note} VALUES ({Id},'{id}',{Quoted.Text(note.Key)},{Quoted.Text(note.Value)})";
 
+    private async Task<List<Answer>> HoldAsync(
+        TargetSession session, long follows, string[] statements, CancellationToken stop)
+    {
+        string[] begin = Begin(0, follows, follows, ServerTraits.LockWaits(TargetLimits.LockSeconds));
+        List<Answer> answers = await session.ExecuteAsync([.. begin, .. statements], stop).ConfigureAwait(false);
+        await CheckFenceAsync(session, answers[begin.Length - 1].Found, follows, stop).ConfigureAwait(false);
+        return answers;
+    }
+
     // A failed statement may have left the session lenient, and the last batch may have checked foreign keys.
     private string[] Begin(int lane, long follows, long next, string settings) =>
     [
         $"SET {ServerTraits.RowSettings},{settings}",
         "BEGIN",
-        $"UPDATE {Tables.Checkpoint} SET number={next} WHERE subtask={Id} AND lane={lane} "
-        + $"AND epoch={context.Epoch} AND number{(lane is 0 ? "=" : "<=")}{follows}",
+        $"UPDATE {Tables.Checkpoint} SET number={next} WHERE {FenceOf(lane, follows)}",
     ];
+
+    private string FenceOf(int lane, long follows) =>
+        $"subtask={Id} AND lane={lane} AND epoch={context.Epoch} AND number{(lane is 0 ? "=" : "<=")}{follows}";
 }

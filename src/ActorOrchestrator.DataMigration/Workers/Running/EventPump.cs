@@ -152,6 +152,15 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             || State.Events - sent.Events >= Math.Max(Limits.CheckpointEvents, EventsPerRow * _rows.Size);
     }
 
+    /// <summary>Whether all that has happened since the last commit is the end of the transaction that it was in. That
+    /// is so between two DDLs, and the checkpoint of the second one records it too.</summary>
+    private bool HasOnlyEndedTransaction()
+    {
+        SyncState sent = writer.Sent!;
+        bool hasEnded = sent.Cursor.Step > 0 && State.Cursor.Step is 0 && State.Events == sent.Events + 1;
+        return hasEnded && _rows.IsEmpty && ReferenceEquals(sent.Tables, State.Tables);
+    }
+
     /// <summary>Reads an event unless one is held, and finds out what it leads to.</summary>
     /// <returns>Null if there is nothing to take now.</returns>
     private async ValueTask<SyncStep?> NextStepAsync(CancellationToken stop)
@@ -297,7 +306,11 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
         {
             step = CopyRules.AfterDdls(step);
             _rows.Close();
-            await SendAsync(stop).ConfigureAwait(false);
+            if (!HasOnlyEndedTransaction())
+            {
+                await SendAsync(stop).ConfigureAwait(false);
+            }
+
             await writer.WriteAsync(step, stop).ConfigureAwait(false);
         }
 
