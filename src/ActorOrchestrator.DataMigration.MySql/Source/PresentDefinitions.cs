@@ -9,6 +9,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Source;
 /// <summary>Reads the present definitions of tables, and tells when the binlog has been followed up to them.</summary>
 internal sealed class PresentDefinitions(SourceScope scope)
 {
+    private const int TablesPerRequest = 100;
+
     private BinlogPosition? _end;
     private LogPosition? _scannedAt;
 
@@ -18,12 +20,9 @@ internal sealed class PresentDefinitions(SourceScope scope)
     {
         Dictionary<TableName, TableSchema> definitions = [];
         using MySqlConnection connection = await scope.OpenAsync(stop).ConfigureAwait(false);
-        foreach (TableName table in tables)
+        for (var unread = new Queue<TableName>(tables); unread.Count > 0;)
         {
-            if (await ShowAsync(connection, table, stop).ConfigureAwait(false) is { } definition)
-            {
-                definitions[table] = definition;
-            }
+            await ShowNextAsync(connection, unread, definitions, stop).ConfigureAwait(false);
         }
 
         // A DDL is logged before it releases its table, so the binlog now has all that the definitions reflect.
@@ -50,20 +49,40 @@ internal sealed class PresentDefinitions(SourceScope scope)
         return !await scope.ScanAsync(log.Place, stop).AnyAsync(next => next is BeginEvent, stop).ConfigureAwait(false);
     }
 
-    /// <returns>Null if it cannot be read. The subtask warns of that, unless a later statement explains it.</returns>
-    private static async Task<TableSchema?> ShowAsync(
-        MySqlConnection connection, TableName table, CancellationToken stop)
+    /// <summary>Reads the next tables in one request. One that cannot be read is left out: the subtask warns of that,
+    /// unless a later statement explains it.</summary>
+    private static async Task ShowNextAsync(
+        MySqlConnection connection, Queue<TableName> unread, Dictionary<TableName, TableSchema> definitions,
+        CancellationToken stop)
+    {
+        string sql = string.Join(';', unread.Take(TablesPerRequest).Select(table => $"SHOW CREATE TABLE {table}"));
+        try
+        {
+            await foreach (List<string[]> shown in connection.ResultsAsync(sql, stop).ConfigureAwait(false))
+            {
+                TableName table = unread.Dequeue();
+                if (Parse(shown[0][1]) is { } definition)
+                {
+                    definitions[table] = definition;
+                }
+            }
+        }
+        catch (MySqlException failure) when (SourceFailures.IsDenied(failure)
+            || failure.ErrorCode is MySqlErrorCode.NoSuchTable or MySqlErrorCode.UnknownDatabase)
+        {
+            // The server has skipped the tables behind this one.
+            unread.Dequeue();
+        }
+    }
+
+    private static TableSchema? Parse(string shown)
     {
         try
         {
-            List<string[]>? rows =
-                await connection.RunIfAllowedAsync($"SHOW CREATE TABLE {table}", stop).ConfigureAwait(false);
-
             // Without a session, a foreign key implies no index that the server does not show.
-            return rows is null ? null : TableSchema.Parse(rows[0][1]);
+            return TableSchema.Parse(shown);
         }
-        catch (Exception failure) when (failure is DdlException
-            or MySqlException { ErrorCode: MySqlErrorCode.NoSuchTable or MySqlErrorCode.UnknownDatabase })
+        catch (DdlException)
         {
             return null;
         }

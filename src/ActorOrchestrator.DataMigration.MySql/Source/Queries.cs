@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using MySqlConnector;
 
@@ -9,22 +10,26 @@ internal static class Queries
 {
     /// <summary>Runs statements, and gives the rows of the first as texts; NULL is empty.</summary>
     public static async Task<List<string[]>> RunAsync(
-        this MySqlConnection connection, string sql, CancellationToken stop)
+        this MySqlConnection connection, string sql, CancellationToken stop) =>
+        (await connection.ResultsAsync(sql, stop).ToListAsync(stop).ConfigureAwait(false))[0];
+
+    /// <summary>The rows of each result, up to the first statement that fails.</summary>
+    public static async IAsyncEnumerable<List<string[]>> ResultsAsync(
+        this MySqlConnection connection, string sql, [EnumeratorCancellation] CancellationToken stop)
     {
         using var command = new MySqlCommand(sql, connection) { CommandTimeout = SourceLimits.QuerySeconds };
         using MySqlDataReader reader = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
-        List<string[]> rows = [];
-        while (await reader.ReadAsync(stop).ConfigureAwait(false))
+        do
         {
-            rows.Add([.. Enumerable.Range(0, reader.FieldCount).Select(at => Text(reader.GetValue(at)))]);
-        }
+            List<string[]> rows = [];
+            while (await reader.ReadAsync(stop).ConfigureAwait(false))
+            {
+                rows.Add([.. Enumerable.Range(0, reader.FieldCount).Select(at => Text(reader.GetValue(at)))]);
+            }
 
-        while (await reader.NextResultAsync(stop).ConfigureAwait(false))
-        {
-            // Errors of later statements are thrown here.
+            yield return rows;
         }
-
-        return rows;
+        while (await reader.NextResultAsync(stop).ConfigureAwait(false));
     }
 
     /// <returns>Null if the account lacks the privilege.</returns>

@@ -69,6 +69,16 @@ internal sealed class ServerWatch : IAsyncDisposable
         Report();
     }
 
+    /// <summary>Returns at once, unless tables were altered since the last rows.</summary>
+    public async ValueTask BeforeRowsAsync(CancellationToken stop)
+    {
+        if (Source.HasAlteredTables)
+        {
+            await Source.CheckAlteredAsync(stop).ConfigureAwait(false);
+            Report();
+        }
+    }
+
     /// <summary>At the end of the log, each cascade of the server has to be a tracked one: version 0.2.0 has neither
     /// tracked nor created foreign keys, and a session can add one without logging it.</summary>
     public void CheckCascades(LogPosition end)

@@ -12,9 +12,14 @@ namespace ActorOrchestrator.MySql.Sources;
 /// </summary>
 /// <remarks>A log that is silent looks the same whether nobody writes or the server has become a replica that stands or
 /// does not log, and none of that ends a connection. So the server is asked every few seconds. Tables are asked about
-/// after each DDL that names them. One call at a time; its failures are <see cref="BinlogException"/>.</remarks>
+/// after each DDL that names them. Most ALTERs cannot change a finding, and can only reveal an unlogged change; their
+/// tables are asked about together, before the next rows or at the next poll. One call at a time; its failures are
+/// <see cref="BinlogException"/>.</remarks>
 internal sealed class SourceMonitor : IAsyncDisposable
 {
+    /// <summary>Each can be in a schema of its own, for which the server then makes a temporary table.</summary>
+    private const int TablesPerQuery = 250;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     /// <summary>Behind a filter, tables come to be without a DDL in the log.</summary>
@@ -26,6 +31,9 @@ internal sealed class SourceMonitor : IAsyncDisposable
 
     // Named by a DDL of the log, and locked when they were to be checked.
     private readonly HashSet<QualifiedName> _unchecked = [];
+
+    // Known tables that a plain ALTER has named since they were last asked about.
+    private readonly HashSet<QualifiedName> _altered = [];
     private long _listedAt;
 
     private SourceMonitor(SqlSession session, SourceNeeds needs, SourceState state)
@@ -48,6 +56,10 @@ internal sealed class SourceMonitor : IAsyncDisposable
 
     /// <summary>The same array until they change.</summary>
     public ImmutableArray<SourceFinding> Findings { get; private set; }
+
+    /// <summary>Whether <see cref="CheckAlteredAsync"/> has to come before the next rows of any table: a cascade can
+    /// begin in a table that is not read.</summary>
+    public bool HasAlteredTables => _altered.Count > 0;
 
     /// <summary>Logs in and checks the server, but not yet its tables.</summary>
     public static async Task<SourceMonitor> OpenAsync(BinlogOptions options, SourceNeeds needs, CancellationToken stop)
@@ -81,12 +93,34 @@ internal sealed class SourceMonitor : IAsyncDisposable
             return;
         }
 
+        if (SourceTables.IsPlainAlter(query, head) && State.Tables.ContainsKey(head.Tables[0]))
+        {
+            _altered.Add(head.Tables[0]);
+            return;
+        }
+
         _unchecked.UnionWith(SourceTables.NamedBy(query, head).Where(_needs.Reads));
         if (_unchecked.Count > 0)
         {
             Adopt(await _poller.TakeAsync().ConfigureAwait(false));
             await CheckUnlockedAsync(stop).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Checks the tables of the plain ALTERs since the last check.</summary>
+    public async Task CheckAlteredAsync(CancellationToken stop)
+    {
+        Adopt(await _poller.TakeAsync().ConfigureAwait(false));
+        foreach (QualifiedName[] names in _altered.Chunk(TablesPerQuery))
+        {
+            // A table that a DDL has locked can seem to be gone, or to lack its keys. So a difference counts only when
+            // the table has been checked alone.
+            ImmutableDictionary<QualifiedName, SourceTable> now = await TablesAsync(names, stop).ConfigureAwait(false);
+            _unchecked.UnionWith(names.Except(now.Where(State.Tables.Contains).Select(same => same.Key)));
+        }
+
+        _altered.Clear();
+        await CheckUnlockedAsync(stop).ConfigureAwait(false);
     }
 
     /// <summary>Returns at once, unless tables have to be listed or checked.</summary>
@@ -99,7 +133,7 @@ internal sealed class SourceMonitor : IAsyncDisposable
         }
 
         Adopt(state);
-        await CheckUnlockedAsync(stop).ConfigureAwait(false);
+        await CheckAlteredAsync(stop).ConfigureAwait(false);
         if (State.HasFilters && _time.GetElapsedTime(_listedAt) >= ListingInterval)
         {
             await CheckTablesAsync(stop).ConfigureAwait(false);
@@ -191,7 +225,8 @@ internal sealed class SourceMonitor : IAsyncDisposable
                 return;
             }
 
-            ImmutableDictionary<QualifiedName, SourceTable> now = await TablesAsync(name, stop).ConfigureAwait(false);
+            ImmutableDictionary<QualifiedName, SourceTable> now =
+                await TablesAsync([name], stop).ConfigureAwait(false);
             IEnumerable<QualifiedName> before = name.Table is ""
                 ? State.Tables.Keys.Where(table => table with { Table = "" } == name)
                 : [name];
@@ -201,7 +236,7 @@ internal sealed class SourceMonitor : IAsyncDisposable
     }
 
     private Task<ImmutableDictionary<QualifiedName, SourceTable>> TablesAsync(
-        QualifiedName? only, CancellationToken stop) => SourceTables.ReadAsync(Session, _needs.Reads, only, stop);
+        QualifiedName[]? only, CancellationToken stop) => SourceTables.ReadAsync(Session, _needs.Reads, only, stop);
 
     private void Adopt(SourceState? polled)
     {

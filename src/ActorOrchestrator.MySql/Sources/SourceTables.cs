@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Schemas;
 using ActorOrchestrator.MySql.Schemas.Ddl;
@@ -7,23 +8,29 @@ namespace ActorOrchestrator.MySql.Sources;
 /// <summary>Finds the tables whose rows change in other ways than the log tells.</summary>
 internal static class SourceTables
 {
+    private static readonly FrozenSet<string> RelevantWords = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase, "RENAME", "VERSIONING", "REFERENCES", "FOREIGN", "CONSTRAINT");
+
     /// <param name="session">The source.</param>
     /// <param name="reads">Which tables matter.</param>
-    /// <param name="only">One table or schema; null for all.</param>
+    /// <param name="only">Some tables, or one schema; null for all.</param>
     /// <param name="stop">Gives up.</param>
     public static async Task<ImmutableDictionary<QualifiedName, SourceTable>> ReadAsync(
-        SqlSession session, Func<QualifiedName, bool> reads, QualifiedName? only, CancellationToken stop)
+        SqlSession session, Func<QualifiedName, bool> reads, QualifiedName[]? only, CancellationToken stop)
     {
         var tables = (await session.TablesAsync(reads, stop, only).ConfigureAwait(false))
             .ToDictionary(table => table.Name, table => new SourceTable(table.IsVersioned));
-        foreach (string schema in tables.Keys.Select(name => name.Schema).Distinct(StringComparer.Ordinal).ToArray())
+        IEnumerable<QualifiedName[]> scopes = only is null or [{ Table: "" }]
+            ? tables.Keys.Select(name => name with { Table = "" }).Distinct().Chunk(1)
+            : tables.Keys.Chunk(only.Length);
+        foreach (QualifiedName[] scope in scopes.ToArray())
         {
             // MariaDB shows the actions of a key in information_schema only to accounts that may write.
-            List<string[]> children = await session.TextsAsync(
-                "SELECT DISTINCT TABLE_NAME FROM information_schema.KEY_COLUMN_USAGE WHERE REFERENCED_TABLE_NAME "
-                + $"IS NOT NULL AND {SqlSession.About(new QualifiedName(schema, only?.Table ?? ""))}", stop)
-                .ConfigureAwait(false);
-            foreach (QualifiedName child in children.Select(row => new QualifiedName(schema, row[0])))
+            const string Children = "SELECT DISTINCT TABLE_SCHEMA, TABLE_NAME FROM information_schema.KEY_COLUMN_USAGE "
+                + "WHERE REFERENCED_TABLE_NAME IS NOT NULL";
+            List<string[]> children =
+                await session.TextsAsync(SqlSession.Restricted(Children, scope), stop).ConfigureAwait(false);
+            foreach (QualifiedName child in children.Select(row => new QualifiedName(row[0], row[1])))
             {
                 if (tables.TryGetValue(child, out SourceTable table))
                 {
@@ -67,6 +74,12 @@ internal static class SourceTables
                 : new QualifiedName(query.Schema, tokens[at + 1].Text);
         return head.Tables.Concat(renamed).Distinct();
     }
+
+    /// <summary>Whether a statement certainly leaves the names of tables, their versioning and their foreign keys as
+    /// they are.</summary>
+    public static bool IsPlainAlter(QueryEvent query, StatementHead head) =>
+        head is { Kind: DdlKind.AlterTable, Tables.Length: 1 }
+        && !Tokens(query).Exists(token => token.Kind is TokenKind.Word && RelevantWords.Contains(token.Text));
 
     /// <summary>Whether history rows of the statement's table follow it in the log.</summary>
     public static bool AddsVersioning(QueryEvent query)

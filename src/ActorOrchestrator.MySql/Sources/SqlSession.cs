@@ -97,14 +97,15 @@ internal sealed class SqlSession : IDisposable
     /// <summary>The tables that the account can see, with whether each is system-versioned.</summary>
     /// <param name="passes">Which ones.</param>
     /// <param name="stop">Gives up.</param>
-    /// <param name="only">Spares the server the others; an empty table stands for its whole schema.</param>
+    /// <param name="only">Spares the server the others; see <see cref="Restricted"/>.</param>
     public async Task<List<(QualifiedName Name, bool IsVersioned)>> TablesAsync(
-        Func<QualifiedName, bool> passes, CancellationToken stop, QualifiedName? only = null)
+        Func<QualifiedName, bool> passes, CancellationToken stop, IEnumerable<QualifiedName>? only = null)
     {
+        const string Select = "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'BASE TABLE' "
+            + "FROM information_schema.TABLES WHERE TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')";
         List<(QualifiedName, bool)> tables = [];
         await ScanAsync(
-            "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'BASE TABLE' FROM information_schema.TABLES "
-            + $"WHERE TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED'){(only is { } one ? $" AND {About(one)}" : "")}",
+            only is null ? Select : Restricted(Select, only),
             row =>
             {
                 var name = new QualifiedName(TextOf(row[0]), TextOf(row[1]));
@@ -120,6 +121,21 @@ internal sealed class SqlSession : IDisposable
     /// <summary>The condition for a table, or a whole schema, in information_schema.</summary>
     public static string About(QualifiedName name) => $"TABLE_SCHEMA = {Quoted.Text(name.Schema)}"
         + (name.Table is "" ? "" : $" AND TABLE_NAME = {Quoted.Text(name.Table)}");
+
+    /// <summary>A query of information_schema that ends with a condition, for some tables or one schema.</summary>
+    /// <remarks>Each schema gets a SELECT of its own: unless a condition names exactly one, MariaDB and MySQL 5.7 list
+    /// the files of all.</remarks>
+    public static string Restricted(string query, IEnumerable<QualifiedName> names)
+    {
+        static string Condition(QualifiedName[] ofSchema) => ofSchema is [var single]
+            ? About(single)
+            : $"TABLE_SCHEMA = {Quoted.Text(ofSchema[0].Schema)} "
+                + $"AND TABLE_NAME IN ({string.Join(", ", ofSchema.Select(name => Quoted.Text(name.Table)))})";
+
+        IEnumerable<string> selects = names.GroupBy(name => name.Schema, StringComparer.Ordinal)
+            .Select(ofSchema => $"{query} AND {Condition([.. ofSchema])}");
+        return string.Join(" UNION ALL ", selects);
+    }
 
     public void Dispose() => _channel.Dispose();
 

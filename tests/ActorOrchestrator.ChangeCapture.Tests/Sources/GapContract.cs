@@ -63,6 +63,23 @@ public sealed class GapContract(PlainServer fixture, ITestOutputHelper output) :
     }
 
     [Fact]
+    public async Task An_alter_reveals_an_unlogged_cascade_before_the_next_row_of_any_table()
+    {
+        await CreateAsync("hidden", "DO 0");
+        await CreateAsync("beside", "DO 0");
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [hidden.*, beside.*]");
+        await rig.LiveAsync();
+
+        await Server.ExecuteAsync($"""
+            USE hidden; SET sql_log_bin = 0; ALTER TABLE c ADD {Key}; SET sql_log_bin = 1;
+            ALTER TABLE beside.c ADD n INT; ALTER TABLE p ADD n INT; ALTER TABLE c ADD n INT; DELETE FROM p
+            """);
+
+        Assert.Contains("hidden.c", await StopAsync(rig), StringComparison.Ordinal);
+        Assert.DoesNotContain(rig.Consumer.Changes, change => change.Kind is ChangeKind.Delete);
+    }
+
+    [Fact]
     public async Task Dropping_a_key_that_has_stopped_a_feed_does_not_hide_what_it_has_deleted()
     {
         string feed = await CreateAsync("older", $"ALTER TABLE c ADD {Key}");

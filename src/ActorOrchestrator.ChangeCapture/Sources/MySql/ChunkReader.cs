@@ -133,7 +133,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
                 // With its lock held, a table is listed. A view is not.
                 await _server.QueryAsync($"SELECT 1 FROM {table} LIMIT 0", stop).ConfigureAwait(false);
                 List<(QualifiedName Name, bool)> held =
-                    await _server.TablesAsync(_ => true, stop, table).ConfigureAwait(false);
+                    await _server.TablesAsync(_ => true, stop, [table]).ConfigureAwait(false);
                 found.AddRange(held.Select(one => one.Name));
             }
             catch (BinlogException refused) when (refused.ServerError is not 0)

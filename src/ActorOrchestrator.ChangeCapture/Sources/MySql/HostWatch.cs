@@ -14,11 +14,10 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
     private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(5);
 
     private readonly Poller<HostSurvey> _surveys = new(context.Time, SurveyInterval);
+    private readonly CascadeGuard _cascades = new(context.Spec, source);
     private (ImmutableArray<SourceFinding> Findings, TimeSpan? Retention) _reported;
     private HostSurvey _survey = new();
     private Finding? _trouble;
-
-    public CascadeGuard Cascades { get; } = new(context.Spec, source);
 
     /// <summary>Why changes do not arrive, although the log is read.</summary>
     public Finding? Hindrance => _trouble ?? _survey.Rival;
@@ -50,9 +49,22 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
             throw Versioned(SourceCheck.Versioned($"{table}"));
         }
 
-        Cascades.Check(query);
+        _cascades.Check(query);
         await source.CheckTablesAsync(query, stop).ConfigureAwait(false);
         Report();
+    }
+
+    /// <summary>Returns at once, unless tables were altered since the last rows.</summary>
+    /// <exception cref="FeedException">These may be history rows, or hide cascades.</exception>
+    public async ValueTask CheckAsync(RowsEvent rows, CancellationToken stop)
+    {
+        if (source.HasAlteredTables)
+        {
+            await source.CheckAlteredAsync(stop).ConfigureAwait(false);
+            Report();
+        }
+
+        _cascades.Check(rows);
     }
 
     /// <exception cref="FeedException">The feed cannot continue on this host.</exception>
@@ -74,7 +86,7 @@ internal sealed class HostWatch(SourceContext context, SourceMonitor source, Hos
             throw new FeedException(why.Code, why.Reason, isFinal: false);
         }
 
-        if (Cascades.Refusal is { } refusal)
+        if (_cascades.Refusal is { } refusal)
         {
             throw refusal;
         }

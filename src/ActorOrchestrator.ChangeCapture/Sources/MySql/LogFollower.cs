@@ -217,9 +217,9 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             return piece;
         }
 
-        if (next is RowsEvent { MayHideCascades: true } parents)
+        if (next is RowsEvent changed)
         {
-            _watch.Cascades.Check(parents);
+            await _watch.CheckAsync(changed, stop).ConfigureAwait(false);
         }
 
         if (next is RowsEvent rows && _window.Sends(rows) && _definitions.MustAsk(rows))

@@ -234,6 +234,7 @@ internal sealed class LogFollower : IAsyncDisposable
 
     private async ValueTask<LogEvent?> OnRowsAsync(RowsEvent rows, CancellationToken stop)
     {
+        await _watch.BeforeRowsAsync(stop).ConfigureAwait(false);
         var table = new TableName(rows.Table.Schema, rows.Table.Name);
         _cursor.Enter(table);
         _echoes.OnRows(table, rows);
