@@ -11,6 +11,7 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     private readonly TriggerGuard? _triggers = target is IServerTarget server ? new(server, setting) : null;
     private Task _commit = Task.CompletedTask;
     private SyncState? _durable;
+    private Lazy<string?> _neededFrom = new("");
     private long _number;
     private long _warnedAt;
     private volatile string? _awaited;
@@ -38,7 +39,8 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     public long SentAt { get; private set; }
 
     /// <summary>Where a new runner would begin, which knows only what is committed.</summary>
-    public string? NeededFrom { get; private set; } = "";
+    /// <remarks>It depends on all tables, so it is worked out on request, and not for each DDL of a burst.</remarks>
+    public string? NeededFrom => _neededFrom.Value;
 
     /// <summary>See <see cref="ITarget.UnmatchedRows"/>.</summary>
     public long UnmatchedRows { get; private set; }
@@ -109,7 +111,7 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
         await _commit.ConfigureAwait(false);
         if (Sent is not null && !ReferenceEquals(Sent, _durable))
         {
-            (_durable, NeededFrom, UnmatchedRows) = (Sent, Sent.NeededFrom(), target.UnmatchedRows);
+            (_durable, _neededFrom, UnmatchedRows) = (Sent, new(Sent.NeededFrom), target.UnmatchedRows);
         }
     }
 

@@ -185,11 +185,13 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
     private ImmutableSortedDictionary<TableName, TrackedTable> Tables(SyncState state)
     {
         var tables = _status.Tables.ToBuilder();
-        tables.RemoveRange(
-            _shown.Keys.Where(name => state.Tables.GetValueOrDefault(name) is null or { IsDropped: true }));
-        foreach ((TableName name, SyncTable table) in state.Tables)
+        foreach ((TableName name, SyncTable? shown, SyncTable? table) in TableChanges.Between(_shown, state.Tables))
         {
-            if (!table.IsDropped && !IsShown(name, table))
+            if (table is null or { IsDropped: true })
+            {
+                tables.Remove(name);
+            }
+            else if (!IsShown(shown, table))
             {
                 TableSchema forLocks =
                     setting.Config.ShardMode is ShardMode.None ? table.Schema : merges.ForLocks(name, table.Schema);
@@ -208,8 +210,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting, MergeRules merges
         return tables.ToImmutable();
     }
 
-    private bool IsShown(TableName name, SyncTable table) =>
-        _shown.GetValueOrDefault(name) is { IsDropped: false } shown
+    private static bool IsShown(SyncTable? shown, SyncTable table) =>
+        shown is { IsDropped: false }
         && ReferenceEquals(shown.Schema, table.Schema)
         && (shown.Target, shown.Trail, shown.Conversions, shown.IsOutside, shown.IsBlank)
             == (table.Target, table.Trail, table.Conversions, table.IsOutside, table.IsBlank);
