@@ -11,6 +11,9 @@ namespace Benchmarks.Wide;
 /// <summary><c>ao</c> and the HTTP API. Needs GNU time and etcdctl.</summary>
 internal static class ToolCosts
 {
+    // A list that has found dead letters has done its work.
+    private const int UnhealthyExit = 5;
+
     // A build of this project is not compiled ahead of time, as the installed tool is.
     private static readonly string Ao =
         Environment.GetEnvironmentVariable("AO_PROGRAM") ?? Path.Combine(AppContext.BaseDirectory, "ao");
@@ -106,7 +109,7 @@ internal static class ToolCosts
             await process.StandardOutput.BaseStream.CopyToAsync(Stream.Null);
             await process.WaitForExitAsync();
             double elapsed = Stopwatch.GetElapsedTime(began).TotalMilliseconds;
-            return process.ExitCode == 0
+            return process.ExitCode is 0 or UnhealthyExit
                 ? [elapsed, double.Parse((await errors).TrimEnd().Split('\n')[^1], CultureInfo.InvariantCulture)]
                 : throw new InvalidOperationException($"{program} {arguments} failed: {await errors}");
         });
