@@ -50,9 +50,11 @@ internal sealed record Finding(string Code, string Reason)
     /// <summary>A running feed retries after it, but every check refuses it.</summary>
     public bool IsTlsRefusal => Code is TlsRefusedCode;
 
-    /// <summary>Whether it is a column rule that matches nothing: a slip in a new feed, but no harm in one that has
-    /// followed the table or column to its end.</summary>
-    public bool IsUnmatchedRule { get; init; }
+    /// <summary>The id of the rule that should withhold data and does not, for <see cref="Changes.AcceptedRules"/>.
+    /// </summary>
+    public string? UnmatchedRule { get; init; }
+
+    public bool IsUnmatchedRule => UnmatchedRule is not null;
 
     public override string ToString() => $"{Code}  {Reason}";
 }

@@ -119,14 +119,24 @@ internal static class TableCheck
     /// <summary>A misspelled name would let the real column through.</summary>
     public static IEnumerable<Finding> Misspelled(ColumnRule rule, ImmutableArray<ChangeTable> tables)
     {
+        if (rule.IsOptional)
+        {
+            return [];
+        }
+
         ChangeTable[] ruled = [.. tables.Where(table => rule.Table.Matches(table.Id))];
         string name = $"{rule.Table.Schema.Text}.{rule.Table.Table.Text}";
         return ruled is []
-            ? [Unmatched($"No table of the feed matches the column rule for {name}. Correct the rule.")]
-            : from column in (string[])[.. rule.Keep, .. rule.Drop, .. rule.Mask, .. rule.Hash, .. rule.Clear]
+            ? [Unmatched(null, $"No table of the feed matches the column rule for {name}. Correct the rule.")]
+            : from column in rule.Names
               where ruled.All(table => table.IndexOf(column) < 0)
-              select Unmatched($"{name} has no column {column}. Correct the column rule.");
+              select Unmatched(column, $"{name} has no column {column}. Correct the column rule.");
 
-        static Finding Unmatched(string reason) => new("AO-CAP-8205", reason) { IsUnmatchedRule = true };
+        Finding Unmatched(string? column, string reason) => new(
+            "AO-CAP-8205",
+            $"{reason} A name that exists only before or after a rename needs a rule with optional: true.")
+        {
+            UnmatchedRule = AcceptedRules.IdOf(rule, column),
+        };
     }
 }

@@ -8,6 +8,9 @@ namespace ActorOrchestrator.ChangeCapture.Changes;
 /// so each is an error. Only a wildcard may match nothing. Pure.</summary>
 internal static class WithholdingCheck
 {
+    // No rule has this id, so an overridden rule is refused although it was accepted before.
+    private const string Overridden = "overridden";
+
     /// <summary>Finds an exclusion that a later rule takes back as a whole, whichever tables exist.</summary>
     /// <returns>What is wrong; null for nothing.</returns>
     public static string? FindOverridden(IReadOnlyList<TableRule> rules)
@@ -40,20 +43,21 @@ internal static class WithholdingCheck
             if (matched is [var first, ..] && Array.TrueForAll(matched, spec.Filter.Passes))
             {
                 yield return Error(
+                    Overridden,
                     $"The rule {rule} of tables has no effect: a later rule sends {first.Schema}.{first.Table}. Move "
                     + "the exclusion to the end.");
             }
             else if (NamesWhatIsMissing(rule, all))
             {
-                yield return Missing($"The rule {rule} of tables", rule);
+                yield return Missing(AcceptedRules.IdOf(rule), $"The rule {rule} of tables", rule);
             }
         }
 
-        foreach (RowRule rule in spec.Rules.Where(rule => rule.Where is not null || !rule.Operations.IsEmpty))
+        foreach (RowRule rule in spec.Rules.Where(rule => rule.Withholds))
         {
             if (NamesWhatIsMissing(rule.Table, all))
             {
-                yield return Missing($"The rule for {rule.Table}", rule.Table);
+                yield return Missing(AcceptedRules.IdOf(rule), $"The rule for {rule.Table}", rule.Table);
             }
         }
 
@@ -63,7 +67,7 @@ internal static class WithholdingCheck
             all.Any(rule.Matches) && all.Where(later.Matches).ToHashSet().IsProperSupersetOf(all.Where(rule.Matches));
         if (FindOverridden(spec.Rules, IsWider) is { } overridden)
         {
-            yield return Error(overridden);
+            yield return Error(Overridden, overridden);
         }
     }
 
@@ -75,6 +79,7 @@ internal static class WithholdingCheck
         return from pattern in settings.Concealing
                where NamesColumn(pattern) && !names.Any(name => pattern.IsMatch(name))
                select Error(
+                   AcceptedRules.IdOf(pattern),
                    $"No column matches {JavaPattern.TextOf(pattern)} of debezium. It has to match all of "
                    + "schema.table.column. For a column that is added later, end it with a wildcard such as .*");
     }
@@ -162,15 +167,16 @@ internal static class WithholdingCheck
             : outer.Glob is not null && !outer.Text.AsSpan().ContainsAny('?', '[') && outer.Matches(inner.Text);
     }
 
-    private static Finding Missing(string subject, TableRule rule)
+    private static Finding Missing(string id, string subject, TableRule rule)
     {
         string name = rule.Table.Glob is null ? rule.Table.Text : rule.Schema.Text;
         return Error(
+            id,
             $"{subject} matches no table that the account can see, so it withholds nothing. Correct it. For a table "
             + $"that is hidden or is created later, write its name with a wildcard, such as {AsWildcard(name)}.");
     }
 
     private static string AsWildcard(string name) => $"{name[..^1]}[{name[^1]}]";
 
-    private static Finding Error(string reason) => new("AO-CAP-8205", reason) { IsUnmatchedRule = true };
+    private static Finding Error(string id, string reason) => new("AO-CAP-8205", reason) { UnmatchedRule = id };
 }

@@ -189,16 +189,22 @@ public sealed class FeedClient
             ? StoredJson.Read<FeedRecord>(stored.Value.Span).Value?.Spec
             : null;
 
-    /// <summary>Whether the feed has already started with this file, or has asked for another column rule. It then
-    /// follows its columns through the log, and may need rules for names that the source no longer has.</summary>
-    internal async Task<bool> FollowsRulesAsync(FeedDefinition feed, CancellationToken stop)
+    /// <summary>The findings about rules for which this file would stop the feed.</summary>
+    /// <returns>Null if the feed has not started.</returns>
+    internal async Task<Finding[]?> FindRefusedRulesAsync(
+        FeedDefinition feed, IEnumerable<Finding> found, CancellationToken stop)
     {
         KeyValue? stored = await Etcd.Kv.GetAsync($"{_keys.Statuses.At(feed.Name).Key}", cancellationToken: stop)
             .ConfigureAwait(false);
-        return stored is not null
-            && StoredJson.Read<StatusRecord>(stored.Value.Span).Value is { Checkpoint.Position: not null } status
-            && await SpecAsync(feed.Name, stop).ConfigureAwait(false) is { } spec
-            && (status.Code is ColumnGuard.Code || JsonElement.DeepEquals(spec, JsonElement.Parse(feed.Json)));
+        if (stored is null
+            || StoredJson.Read<StatusRecord>(stored.Value.Span).Value is not { Checkpoint.Position: not null } status
+            || await SpecAsync(feed.Name, stop).ConfigureAwait(false) is not { } spec)
+        {
+            return null;
+        }
+
+        bool isUnchanged = JsonElement.DeepEquals(spec, JsonElement.Parse(feed.Json));
+        return isUnchanged ? [] : [.. found.Where(one => AcceptedRules.Refuse(status, one))];
     }
 
     /// <summary>Whether the start in this file would take effect; a feed that has passed it ignores it.</summary>

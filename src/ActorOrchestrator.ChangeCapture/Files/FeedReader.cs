@@ -241,13 +241,16 @@ internal static class FeedReader
             Array.ForEach(["keep", "drop", "mask", "hash"], fields.RefuseIfEmpty);
         }
 
+        bool isOptional = fields.Flag("optional");
         fields.End();
         if (table is { IsNot: true } || (lists.All(list => list.IsEmpty) && fields.Others is []))
         {
             fields.Wrong("table", "A rule needs tables without !, and columns to keep, drop, mask or hash.");
         }
 
-        return table is null ? null : new ColumnRule(table, lists[0], lists[1], lists[2], lists[3], lists[4]);
+        return table is null
+            ? null
+            : new ColumnRule(table, lists[0], lists[1], lists[2], lists[3], lists[4]) { IsOptional = isOptional };
     }
 
     private static TableRule? Parse(Fields fields, string name, string text)

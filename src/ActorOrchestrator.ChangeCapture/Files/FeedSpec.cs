@@ -139,6 +139,8 @@ internal sealed record RowRule(TableRule Table)
 
     public string? Where { get; init; }
 
+    public bool Withholds => Where is not null || !Operations.IsEmpty;
+
     /// <summary>All that it does, for comparing; empty if it does nothing.</summary>
     public string Effect => string.Join(
         '\0', Topic, string.Join(',', Key), string.Join(',', Partition), string.Join(',', Operations), Where)
@@ -168,7 +170,13 @@ internal enum MessageFormat
 
 internal sealed record ColumnRule(
     TableRule Table, ImmutableArray<string> Keep, ImmutableArray<string> Drop, ImmutableArray<string> Mask,
-    ImmutableArray<string> Hash, ImmutableArray<string> Clear);
+    ImmutableArray<string> Hash, ImmutableArray<string> Clear)
+{
+    /// <summary>Whether it may name a table or column that does not exist.</summary>
+    public bool IsOptional { get; init; }
+
+    public IEnumerable<string> Names => [.. Keep, .. Drop, .. Mask, .. Hash, .. Clear];
+}
 
 internal abstract class SourceSpec
 {

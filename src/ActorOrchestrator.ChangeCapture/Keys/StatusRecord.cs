@@ -51,6 +51,9 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>A digest of the rules by which rows have been sent; null for none.</summary>
     public string? Rules { get; init; }
 
+    /// <summary>See <see cref="Changes.AcceptedRules"/>. Null before the first start.</summary>
+    public ImmutableArray<string>? AcceptedRules { get; init; }
+
     /// <summary>The start of the file that it has answered last; null for none.</summary>
     public string? Start { get; init; }
 

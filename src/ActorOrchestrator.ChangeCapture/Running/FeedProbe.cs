@@ -79,9 +79,11 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
             }
         }
 
-        bool follows = found.Any(one => one.IsUnmatchedRule)
-            && await client.FollowsRulesAsync(feed, stop).ConfigureAwait(false);
-        return found.ToLookup(one => one.IsWarning || (mayBeAway && one.IsPassing) || (follows && one.IsUnmatchedRule));
+        Finding[] unmatched = [.. found.Where(one => one.IsUnmatchedRule)];
+        Finding[]? refused =
+            unmatched is [] ? [] : await client.FindRefusedRulesAsync(feed, unmatched, stop).ConfigureAwait(false);
+        Finding[] followed = [.. unmatched.Except(refused ?? unmatched)];
+        return found.ToLookup(one => one.IsWarning || (mayBeAway && one.IsPassing) || followed.Contains(one));
     }
 
     /// <summary>Which tables go where, and the rules of <c>tables</c> that match nothing.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Keys;
@@ -257,8 +258,18 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             ? await ResolveAsync(board, pending, source, stop).ConfigureAwait(false)
             : null;
         Cursor planned = PendingStart.Apply(board.Status, feed, spec, resolved).Checkpoint;
+        ImmutableArray<string> rules = AcceptedRules.Of(spec);
+        if (planned.Position is not null && AcceptedRules.NeedCheck(board.Status, rules))
+        {
+            await CheckAsync(source, found => AcceptedRules.Refuse(board.Status, found), stop).ConfigureAwait(false);
+        }
+
         Cursor start = await source.PrepareAsync(old, planned, resolved is not null, stop).ConfigureAwait(false);
-        board.Change(status => PendingStart.Apply(status, feed, spec, resolved) with { Checkpoint = start });
+        board.Change(status => PendingStart.Apply(status, feed, spec, resolved) with
+        {
+            Checkpoint = start,
+            AcceptedRules = rules,
+        });
         if (resolved?.Warning is { } warning)
         {
             Note(board, warning);
@@ -281,16 +292,20 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
 
         if (start.Position is null)
         {
-            ImmutableArray<Finding> found = await source.CheckAsync(stop).ConfigureAwait(false);
-            if (found.Where(one => !one.IsWarning).ToArray() is [var first, ..] errors)
-            {
-                throw new FeedException(first.Code, string.Join(' ', errors.Select(one => one.Reason)));
-            }
-
+            await CheckAsync(source, found => !found.IsWarning, stop).ConfigureAwait(false);
             board.Passed(await source.BeginAsync(start, stop).ConfigureAwait(false));
         }
 
         await RequireStoredAsync(board, "The start position", stop).ConfigureAwait(false);
+    }
+
+    private static async Task CheckAsync(IChangeSource source, Func<Finding, bool> isError, CancellationToken stop)
+    {
+        ImmutableArray<Finding> found = await source.CheckAsync(stop).ConfigureAwait(false);
+        if (found.Where(isError).ToArray() is [var first, ..] errors)
+        {
+            throw new FeedException(first.Code, string.Join(' ', errors.Select(one => one.Reason)));
+        }
     }
 
     /// <summary>A refused request is never tried again: a time in the future would be accepted one day, and skip

@@ -108,6 +108,63 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
     }
 
     [Theory]
+    [InlineData("m1", "tables: [DB.*]\ncolumns: [{ table: DB.users, mask: [phone] }]", "phone", "phon")]
+    [InlineData("m2", "tables: [DB.*]\ncolumns: [{ table: DB.users, mask: [phone] }]", "users", "user")]
+    [InlineData("m3", "tables: [DB.*]\nrules: [{ table: DB.users, where: id = 1 }]", "users", "user")]
+    [InlineData("m4", "tables: [DB.*, '!DB.users']", "users", "user")]
+    [InlineData(
+        "m5", "debezium: { topic.prefix: p, table.include.list: DB.*, column.exclude.list: DB.users.phone }", "phone",
+        "fon")]
+    public async Task A_rule_that_is_misspelled_in_a_running_feed_stops_it_before_anything_is_sent(
+        string db, string rule, string name, string slip)
+    {
+        await Server.ExecuteAsync($"""
+            CREATE DATABASE {db}; USE {db};
+            CREATE TABLE users (id INT PRIMARY KEY, phone TEXT); CREATE TABLE t LIKE users
+            """);
+        string File(string line) => Rig.Source(Server) + line.Replace("DB", db, StringComparison.Ordinal);
+        await using Rig rig = await Rig.StartAsync(File(rule));
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync($"USE {db}; INSERT users VALUES (2, 'secret'); INSERT t VALUES (3, 'last')");
+        bool HasSent(string text) => rig.Consumer.Rows.Any(row => row.Contains(text, StringComparison.Ordinal));
+
+        await rig.ApplyAsync(File(rule.Replace(name, slip, StringComparison.Ordinal)));
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || HasSent("last"));
+        Assert.Equal(("AO-CAP-8205", false), (feed.Code, HasSent("secret")));
+        await rig.ApplyAsync(File(rule));
+        await rig.UntilAsync(_ => HasSent("last"));
+    }
+
+    [Fact]
+    public async Task A_changed_file_may_keep_a_rule_for_a_dropped_column_and_add_an_optional_one_before_a_rename()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE o; CREATE TABLE o.t (id INT PRIMARY KEY, card TEXT, pin TEXT)");
+        string File(string more) =>
+            $"{Rig.Source(Server)}tables: [o.*]\ncolumns: [{{ table: o.t, mask: [card, pin] }}{more}]";
+        await using Rig rig = await Rig.StartAsync(File(""));
+        await rig.LiveAsync();
+        await Server.ExecuteAsync("ALTER TABLE o.t DROP pin");
+
+        string early = File(", { table: o.t, mask: [pan] }");
+        Finding[]? refused = await rig.Feeds.FindRefusedRulesAsync(
+            FeedDefinition.Parse($"name: {Rig.Feed}\n{early}\nsink: {{ type: memory }}"), await rig.CheckAsync(early),
+            default);
+        Assert.StartsWith("o.t has no column pan", Assert.Single(refused!).Reason, StringComparison.Ordinal);
+        await rig.ApplyAsync(early);
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
+        Assert.Matches("^o.t has no column pan[^:]*optional: true.$", feed.Reason);
+        await rig.ApplyAsync(File(", { table: o.t, mask: [pan], optional: true }"));
+        await rig.LiveAsync();
+        await Server.ExecuteAsync("USE o; ALTER TABLE t CHANGE card pan TEXT; INSERT t VALUES (1, '4111')");
+
+        await rig.UntilAsync(_ => rig.Consumer.Rows is not []);
+        Assert.Equal(["1,****"], rig.Consumer.Rows);
+    }
+
+    [Theory]
     [InlineData("d1", "column.exclude.list", "ALTER TABLE users RENAME COLUMN card TO number", "users", "number")]
     [InlineData("d2", "column.mask.with.3.chars", "RENAME TABLE users TO people", "people", "card")]
     [InlineData(

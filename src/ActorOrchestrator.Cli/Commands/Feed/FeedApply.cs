@@ -47,7 +47,7 @@ internal sealed class FeedApply : FeedVerb
 
         foreach ((FeedDefinition feed, _, _) in plans.Where(plan => plan.Changes is not []))
         {
-            await ShowRoutesAsync(call, keys, feed, stop);
+            await ShowRoutesAsync(call, keys, client, feed, stop);
         }
 
         var preview = new Report(
@@ -101,9 +101,10 @@ internal sealed class FeedApply : FeedVerb
         call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
     }
 
-    /// <summary>The source and its secrets need only be within reach of the captures, so this refuses nothing but an
-    /// end that is known to break the TLS policy.</summary>
-    private static async Task ShowRoutesAsync(Call call, FeedKeys keys, FeedDefinition feed, CancellationToken stop)
+    /// <summary>The source and its secrets need only be within reach of the captures, so this refuses only an end
+    /// that is known to break the TLS policy, and a rule that is known to stop a feed that has started.</summary>
+    private static async Task ShowRoutesAsync(
+        Call call, FeedKeys keys, FeedClient client, FeedDefinition feed, CancellationToken stop)
     {
         using var timeout = new CancellationTokenSource(RoutesTimeout, call.Shell.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
@@ -132,7 +133,8 @@ internal sealed class FeedApply : FeedVerb
 
         IEnumerable<Finding> shown = found.Append(sinkRefusal).OfType<Finding>()
             .Where(one => one.IsTlsRefusal || one.IsUnmatchedRule || one.Code is StartPosition.Code);
-        Require(call, feed, shown.ToLookup(one => !one.IsTlsRefusal));
+        Finding[] refused = await client.FindRefusedRulesAsync(feed, found, stop) ?? [];
+        Require(call, feed, shown.ToLookup(one => !one.IsTlsRefusal && !refused.Contains(one)));
 
         void Tell(IEnumerable<string> lines)
         {
