@@ -24,6 +24,8 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
     /// <summary>The next time at which something is due, or the end.</summary>
     public DateTimeOffset Next => _earliest < end ? _earliest : end;
 
+    public HashSet<string> KindsWithReminders { get; } = new(StringComparer.Ordinal);
+
     public bool IsAtEnd => Awaited is null && now >= end;
 
     /// <summary>Called before the keys of a group are read, which would lack a job that is declared meanwhile.
@@ -125,6 +127,7 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
             return;
         }
 
+        KindsWithReminders.Add(kind);
         for (int partition = 0; partition < runs.Length; partition++)
         {
             if (runs[partition] && FirstReminderIn(stored, keys.Reminder(partition, "")) is { } reminder)
@@ -144,7 +147,7 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
         }
         else if (state.IsRunning && (state.Run!.IsManual || state.Run.DueAt <= end))
         {
-            Awaited ??= $"the run of the schedule {name} ends";
+            Awaited ??= $"the run of the schedule {name} ends, whose delays take real time";
         }
     }
 

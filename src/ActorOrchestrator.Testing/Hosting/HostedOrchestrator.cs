@@ -49,10 +49,10 @@ internal sealed class HostedOrchestrator : IDisposable
         return Task.WhenAny(flushed.Task, flushed.Task.WaitAsync(_orchestrator.Ended));
     }
 
-    public void OnClockChanged()
+    public void OnClockChanged(IReadOnlySet<string> kindsWithReminders)
     {
         new ActorSelection(_orchestrator.Ref, "jobs-*").Tell(new JobHostProtocol.ClockChanged());
-        Setting.ClockListeners.Values.ToList().ForEach(notify => notify());
+        Setting.ClockListeners.Values.ToList().ForEach(notify => notify(kindsWithReminders));
     }
 
     /// <summary>Stops its actors in a system that outlives the host, so that the next host can use their names.

@@ -301,7 +301,7 @@ public sealed class TestHosts : IAsyncDisposable
                     .ExpireAsync(view.Next, long.MaxValue, CancellationToken.None).ConfigureAwait(false);
             }
 
-            all.ForEach(one => one.OnClockChanged());
+            all.ForEach(one => one.OnClockChanged(view.KindsWithReminders));
         }
     }
 

@@ -111,8 +111,9 @@ internal sealed record OrchestratorSetting
     /// <summary>Completes when etcd has the jobs that were declared at registration.</summary>
     public TaskCompletionSource DeclaredJobsStored { get; } = new();
 
-    /// <summary>Called when a test has moved the wall clock, which no timer notices.</summary>
-    public ConcurrentDictionary<object, Action> ClockListeners { get; } = [];
+    /// <summary>Called when a test has moved the wall clock, which no timer notices. The argument has the kinds of
+    /// entities that have stored reminders.</summary>
+    public ConcurrentDictionary<object, Action<IReadOnlySet<string>>> ClockListeners { get; } = [];
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;

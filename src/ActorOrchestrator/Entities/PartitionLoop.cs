@@ -31,6 +31,7 @@ internal sealed class PartitionLoop : Loop
     private bool _isCommitting;
     private bool _isAwaited;
     private bool _hasEnded;
+    private volatile bool _wasUsed;
 
     public PartitionLoop(ICarrier carrier, PartitionSpec spec)
     {
@@ -50,7 +51,7 @@ internal sealed class PartitionLoop : Loop
     {
         _context.Job.Stopping.UnsafeRegister(_ => _context.Later(OnStopping), state: null);
         _context.Job.Lost.UnsafeRegister(_ => _context.Later(Finish), state: null);
-        _context.Setting.ClockListeners[this] = () => _context.Later(() => _wakeAt = null);
+        _context.Setting.ClockListeners[this] = OnClockChanged;
         var reader = new PartitionReader(_context);
         _context.Then(_context.RetryAsync(reader.OpenAsync), stored => OnOpened(reader, stored));
     }
@@ -114,6 +115,16 @@ internal sealed class PartitionLoop : Loop
         }
     }
 
+    // Runs on a test's thread. A test uses few of the application's kinds, and a partition without entities and
+    // reminders can notice the time at its next wake. The flag is set before the loop reads the clock for an entity.
+    private void OnClockChanged(IReadOnlySet<string> kindsWithReminders)
+    {
+        if (_wasUsed || kindsWithReminders.Contains(_context.Keys.Address.Kind))
+        {
+            _context.Later(() => _wakeAt = null);
+        }
+    }
+
     private void OnStopping()
     {
         _handover.Begin();
@@ -128,6 +139,7 @@ internal sealed class PartitionLoop : Loop
 
     private void Advance()
     {
+        _wasUsed = _wasUsed || _table?.All.Any() is true;
         TimeSpan wait = MaxWait;
         if (_handover.EndsAt <= Now)
         {
