@@ -18,12 +18,14 @@ internal sealed record ScheduleInfo(
     [Description("When that run first failed.")] DateTimeOffset? FailingSince,
     [Description("The commands of successful runs that are not yet in their inboxes.")] int UnsentCommands,
     [Description("Up to 20 runs that have ended or were skipped, newest first.")]
-    ImmutableArray<ScheduleRunInfo> History)
+    ImmutableArray<ScheduleRunInfo> History,
+    [Description("The exceptions of its last attempt, with their frames; null if that has succeeded.")]
+    string? StackTrace)
 {
     public static ScheduleInfo Of(ScheduleStatus schedule) => new(
         schedule.Name, schedule.Phase(), schedule.Expression, schedule.TimeZone, schedule.Member, schedule.Reason,
         schedule.NextRunAt, schedule.RunningSince, schedule.RunDueAt, schedule.Attempt, schedule.FailingSince,
-        schedule.UnsentCommands, [.. schedule.History.Select(ScheduleRunInfo.Of)]);
+        schedule.UnsentCommands, [.. schedule.History.Select(ScheduleRunInfo.Of)], schedule.StackTrace);
 }
 
 /// <summary>A run, or consecutive occurrences that were skipped.</summary>

@@ -25,6 +25,7 @@ internal sealed class ScheduleRunner(
     IJob<object, ScheduleState> job, ScheduleDefinition schedule, OrchestratorSetting setting, TimeSpan stopTimeout)
 {
     private const string ReminderName = "next";
+    private const int MaxStackTraceLength = 3_000;
 
     // Clocks of different machines differ by less.
     private static readonly TimeSpan MaxClockSkew = TimeSpan.FromMinutes(5);
@@ -128,13 +129,14 @@ internal sealed class ScheduleRunner(
         _telemetry.AttemptFailed("AO-JOB-0340", run.Attempts, schedule.Name, fault);
         ScheduleState failed =
             _planner.End(state, FailureTracker.TextOf(fault), Now, fault is PermanentFailureException);
-        return await SaveAsync(failed, new JobChanges()).ConfigureAwait(true);
+        string stackTrace = ExceptionChain.TextOf(fault, MaxStackTraceLength);
+        return await SaveAsync(failed with { StackTrace = stackTrace }, new JobChanges()).ConfigureAwait(true);
     }
 
     private async Task<ScheduleState> SucceedAsync(
         ScheduleState state, List<Envelope> commands, CancellationToken interrupt)
     {
-        ScheduleState ended = _planner.End(state, error: null, Now);
+        ScheduleState ended = _planner.End(state with { StackTrace = null }, error: null, Now);
         if (_outbox.Bypass(commands) is { } direct)
         {
             try

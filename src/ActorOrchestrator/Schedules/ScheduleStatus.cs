@@ -42,6 +42,9 @@ public sealed record ScheduleStatus(string Name, JobState State)
     /// <summary>Up to 20 runs that have ended or were skipped, newest first. Failed runs are kept longest.</summary>
     public ImmutableArray<ScheduleRunRecord> History { get; init; } = [];
 
+    /// <inheritdoc cref="Schedules.ScheduleState.StackTrace"/>
+    internal string? StackTrace { get; init; }
+
     /// <summary>The size of the <see cref="UnsentCommands"/>.</summary>
     internal long UnsentBytes { get; init; }
 

@@ -27,6 +27,26 @@ public sealed class ScheduleTests : ScheduleFixture
         Assert.DoesNotContain(cluster.Log, line => line.Level >= LogLevel.Error);
     }
 
+    [Fact]
+    public async Task The_status_has_the_cause_and_the_frames_of_a_failed_run_until_one_succeeds()
+    {
+        bool isBroken = true;
+        await using TestCluster cluster =
+            await StartAsync(1, o => o.AddSchedule("s", "@hourly", ReportAsync, configure: s => s.MaxAttempts = 1));
+
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(90));
+        ScheduleStatus failed = await StatusAsync();
+        isBroken = false;
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
+
+        Assert.StartsWith("its last run has failed", failed.Reason, StringComparison.Ordinal);
+        Assert.Matches($"(?s){nameof(ReportAsync)}.*Inner exception: System.IO.IOException: Full", failed.StackTrace);
+        Assert.Null((await StatusAsync()).StackTrace);
+
+        Task ReportAsync(ScheduledRun run, CancellationToken cancel) =>
+            isBroken ? throw new InvalidOperationException("No report.", new IOException("Full")) : Task.CompletedTask;
+    }
+
     [Theory]
     [InlineData("kill", 5, 2)]
     [InlineData("stop", 5, 1)]

@@ -23,7 +23,8 @@ internal sealed class ScheduleShow() : ScheduleVerb(
         if (call.Settings.Output is OutputFormat.Table)
         {
             var report = Report.One([.. facts.Where(fact => fact.Value is not null)]);
-            call.Print(report with { Lines = schedule.History.IsEmpty ? [] : [""] });
+            ImmutableArray<string> stackTrace = [.. schedule.StackTrace?.ReplaceLineEndings("\n").Split('\n') ?? []];
+            call.Print(report with { Lines = schedule.History.IsEmpty ? stackTrace : stackTrace.Add("") });
             call.Print(HistoryForPeople(schedule.History));
         }
         else

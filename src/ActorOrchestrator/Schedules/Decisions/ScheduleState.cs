@@ -32,6 +32,10 @@ internal sealed record ScheduleState(
     /// <summary>Null if the outbox is empty.</summary>
     public OutboxSummary? Outbox { get; init; }
 
+    /// <summary>The exceptions of the last attempt that has ended, with their frames; null if it has succeeded.
+    /// </summary>
+    public string? StackTrace { get; init; }
+
     /// <summary>Newest first.</summary>
     public ScheduleRunRecord[] History { get; init; } = [];
 

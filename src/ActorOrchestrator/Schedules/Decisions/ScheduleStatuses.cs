@@ -56,6 +56,7 @@ internal static class ScheduleStatuses
             UnsentCommands = state.Outbox?.Count ?? 0,
             UnsentBytes = state.Outbox?.Bytes ?? 0,
             RefusedSince = state.Outbox?.RefusedSince,
+            StackTrace = state.StackTrace,
             History = [.. state.History],
         };
     }
@@ -64,6 +65,8 @@ internal static class ScheduleStatuses
     {
         { Run: { RetryAt: not null } run } => $"attempt {run.Attempts} has failed, and is retried: {run.Error}",
         { Run: { Error: not null } run } => $"attempt {run.Attempts} is running, after this error: {run.Error}",
-        _ => state.Outbox?.Error,
+        { Outbox.Error: { } refusal } => refusal,
+        { History: [{ Outcome: ScheduleRunOutcome.Failed } last, ..] } => $"its last run has failed: {last.Error}",
+        _ => null,
     };
 }

@@ -396,6 +396,7 @@ export interface ScheduleInfo {
   failingSince: string | null
   unsentCommands: number
   history: ScheduleRunInfo[]
+  stackTrace: string | null
 }
 
 export type SourceState = 'disabled' | 'unbound' | 'bound' | 'served'

@@ -5,6 +5,7 @@ import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { count, duration, utc } from '../parts/format'
 import { Mark, type Tone } from '../parts/Mark'
+import { StackTrace } from '../parts/StackTrace'
 import { Table } from '../parts/Table'
 import { Ago, When } from '../parts/Time'
 import { linkTo, linkWith, parameter } from '../shell/route'
@@ -128,12 +129,13 @@ const Detail = ({ schedule }: { schedule: ScheduleInfo }) => (
         Job: <a href={linkTo('jobs', { job: `ao.schedules/${schedule.name}` })}>ao.schedules/{schedule.name}</a>,
       }}
     />
+    {schedule.stackTrace && <StackTrace text={schedule.stackTrace} />}
     <h3>History</h3>
     <Table
       label="History"
       rows={schedule.history}
       id={(run) => schedule.history.indexOf(run)}
-      empty="It has not run yet."
+      empty="No run has ended yet."
       columns={[
         { name: 'Due', value: (run) => utc(run.dueAt), cell: (run) => <Ago at={run.dueAt} /> },
         { name: 'Outcome', value: (run) => run.outcome, cell: (run) => <Word of={run.outcome} /> },
