@@ -67,7 +67,7 @@ internal static class Ao
         {
             return ExitCodes.Interrupted;
         }
-        catch (IOException closed) when (StandardOutput.IsClosed(closed))
+        catch (OutputClosedException)
         {
             return ExitCodes.Done; // The reader has what it wanted, as in ao kv get … | head -1.
         }

@@ -19,9 +19,21 @@ internal sealed class BlockingOutput(Stream pipe) : Stream
         set => throw new NotSupportedException();
     }
 
-    public override void Write(byte[] buffer, int offset, int count) => pipe.Write(buffer, offset, count);
+    public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
 
-    public override void Write(ReadOnlySpan<byte> buffer) => pipe.Write(buffer);
+    public override void Write(ReadOnlySpan<byte> buffer)
+    {
+        try
+        {
+            pipe.Write(buffer);
+        }
+        catch (IOException failure)
+        {
+            // A blocking pipe fails only without a reader. The error varies with the system, and with whether a part of
+            // the bytes was written.
+            throw new OutputClosedException(failure);
+        }
+    }
 
     public override void Flush() => pipe.Flush();
 

@@ -58,17 +58,20 @@ internal sealed record Shell
     public void WriteBytes(IEnumerable<ByteString> bytes)
     {
         Out.Flush();
+        BufferedStream? raw = Out is StreamWriter writer ? new(writer.BaseStream, 16 * 1024) : null;
         foreach (ByteString part in bytes)
         {
-            if (Out is StreamWriter writer)
+            if (raw is not null)
             {
-                part.WriteTo(writer.BaseStream);
+                part.WriteTo(raw);
             }
             else
             {
                 Out.Write(part.ToStringUtf8());
             }
         }
+
+        raw?.Flush();
     }
 
     /// <summary>The real one.</summary>

@@ -1,5 +1,4 @@
 using System.IO.Pipes;
-using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Text;
 using ActorOrchestrator.Cli.Windows;
@@ -13,17 +12,11 @@ namespace ActorOrchestrator.Cli;
 internal static class StandardOutput
 {
     private const int Handle = 1;
-    private const int BrokenPipe = 32; // EPIPE, on Linux and macOS alike. .NET writes to a pipe as to a socket.
 
     // F_GETFL and O_NONBLOCK.
     private const int GetFlags = 3;
     private const int LinuxNonBlocking = 0x800;
     private const int BsdNonBlocking = 0x4;
-
-    // The HRESULTs of ERROR_BROKEN_PIPE, ERROR_NO_DATA and ERROR_PIPE_NOT_CONNECTED.
-    private const int WindowsBrokenPipe = unchecked((int)0x8007006D);
-    private const int WindowsPipeClosing = unchecked((int)0x800700E8);
-    private const int WindowsPipeNotConnected = unchecked((int)0x800700E9);
 
     /// <summary>UTF-8 without a byte order mark.</summary>
     public static UTF8Encoding Utf8 { get; } = new(encoderShouldEmitUTF8Identifier: false);
@@ -33,11 +26,6 @@ internal static class StandardOutput
     {
         NewLine = "\n",
     };
-
-    /// <summary>Whether a failure says that the reader of a pipe is gone.</summary>
-    public static bool IsClosed(IOException failure) =>
-        failure.InnerException is SocketException { NativeErrorCode: BrokenPipe }
-        || failure.HResult is WindowsBrokenPipe or WindowsPipeClosing or WindowsPipeNotConnected;
 
     private static BlockingOutput? Pipe()
     {

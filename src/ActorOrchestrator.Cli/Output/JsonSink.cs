@@ -17,10 +17,9 @@ internal sealed class JsonSink(TextWriter output) : IBufferWriter<byte>
 
     public void Advance(int count)
     {
-        _bytes.Advance(count);
-        _decoder.Convert(_bytes.WrittenSpan, _text, flush: false, out _, out _);
-        output.Write(_text.WrittenSpan);
-        _bytes.ResetWrittenCount();
+        // Nothing advances in _bytes, because a writer that is disposed after a failed write repeats this call.
         _text.ResetWrittenCount();
+        _decoder.Convert(_bytes.GetSpan()[..count], _text, flush: false, out _, out _);
+        output.Write(_text.WrittenSpan);
     }
 }

@@ -51,6 +51,26 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
     }
 
     [Theory]
+    [InlineData("json", 100, 3_000)]
+    [InlineData("json", 300_000, 1)]
+    [InlineData("plain", 300_000, 1)]
+    public async Task A_long_answer_ends_quietly_when_its_reader_has_enough(string format, int bytes, int keys)
+    {
+        string prefix = $"/long/{format}/{bytes}/";
+        await using var etcd = Client();
+        await Parallel.ForAsync(
+            0, keys, new ParallelOptions { MaxDegreeOfParallelism = 64 },
+            async (i, _) => await etcd.Kv.PutAsync($"{prefix}{i}", new string('x', bytes)));
+
+        string get = $"'{Ao}' kv get {prefix} --prefix -o {format}";
+        await using var pipe = ToolProcess.Start(
+            "/bin/sh", ["-c", $"exec 3>&1; ({get}; echo $? >&3) | head -c 9 >/dev/null"], Environment);
+
+        await pipe.EndAsync("the end of the pipe");
+        Assert.Equal("0", pipe.Output);
+    }
+
+    [Theory]
     [InlineData("@ --version", true)]
     [InlineData("dd if=/dev/null oflag=nonblock 2>/dev/null", false)]
     public async Task It_shares_a_pipe_with_the_program_before_it(string first, bool blocks)
