@@ -30,7 +30,22 @@ internal static class JsonText
     /// <summary>In one line.</summary>
     public static string Json(JsonNode document) => document.ToJsonString(Readable) + "\n";
 
-    /// <summary>The same as YAML.</summary>
+    /// <summary>Stored JSON for people, with letters in place of their escapes. Any other text is unchanged.</summary>
+    public static string Unescaped(string text)
+    {
+        try
+        {
+            return text.Contains(@"\u", StringComparison.Ordinal)
+                ? JsonSerializer.Serialize(JsonElement.Parse(text), Readable)
+                : text;
+        }
+        catch (JsonException)
+        {
+            return text;
+        }
+    }
+
+    /// <summary>A document as YAML.</summary>
     public static string Yaml(JsonNode document) => YamlSerializer().Serialize(Tree(document) ?? "");
 
     public static void WriteJson(Report report, TextWriter output)
@@ -55,7 +70,7 @@ internal static class JsonText
     // Looking for aliases would keep the whole document in memory.
     private static ISerializer YamlSerializer() => new SerializerBuilder()
         .DisableAliases()
-        .WithQuotingNecessaryStrings()
+        .WithQuotingNecessaryStrings(quoteYaml1_1Strings: true)
         .WithIndentedSequences()
         .WithNewLine("\n")
         .Build();

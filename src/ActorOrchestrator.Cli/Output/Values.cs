@@ -13,7 +13,7 @@ internal static class Values
         null => "-",
         "" => "\"\"",
         StateWord state => state.ForPeople,
-        EscapedText escaped => UserText.Escape(escaped.Text),
+        EscapedText escaped => UserText.Escape(JsonText.Unescaped(escaped.Text)),
         string text => UserText.Escape(text, isValue: true),
         ImmutableArray<string> names => names.IsEmpty ? "-" : UserText.Escape(string.Join(", ", names), isValue: true),
         bool yes => yes ? "yes" : "no",

@@ -51,25 +51,32 @@ internal static class EntityToolsClient
             ? [(await entities.GetBacklogAsync(cancel).ConfigureAwait(false)).Total]
             : await jobs.ListInboxesAsync(kind, cancel).ConfigureAwait(false);
 
-    /// <summary>The inboxes of up to 150 entities for each kind that have commands or errors.</summary>
+    /// <summary>The inboxes of the entities that have dead letters, errors or commands.</summary>
     /// <param name="kind">Null for all kinds.</param>
-    public static async Task<List<InboxStatus>> SampleEntityInboxesAsync(
-        this JobClient jobs, string? kind, CancellationToken cancel)
+    /// <param name="limit">For each kind.</param>
+    /// <returns>Also how many more there are.</returns>
+    public static async Task<(List<InboxStatus> Inboxes, int More)> ListEntityInboxesAsync(
+        this JobClient jobs, string? kind, int limit, CancellationToken cancel)
     {
+        const int ReadsAtOnce = 32;
         List<InboxStatus> inboxes = [];
+        int more = 0;
         IEnumerable<string> kinds = (await jobs.ListEntityKindsAsync(cancel).ConfigureAwait(false)).Keys;
         foreach (string name in kinds.Where(name => name.Equals(kind ?? name, StringComparison.Ordinal)))
         {
             var entities = new EntityStoreClient(jobs.Inboxes, name);
-            foreach (LateEntity late in (await entities.GetBacklogAsync(cancel).ConfigureAwait(false)).Examples)
+            (List<LateEntity> page, int total) = await new BacklogPageClient(jobs.Inboxes.Etcd, entities)
+                .ReadAsync(search: null, offset: 0, limit, cancel).ConfigureAwait(false);
+            more += Math.Max(0, total - limit);
+            foreach (LateEntity[] some in page.Chunk(ReadsAtOnce))
             {
-                if (await entities.GetAsync(late.Id, cancel).ConfigureAwait(false) is { Inbox.Entries: [_, ..] } found)
-                {
-                    inboxes.Add(found.Inbox with { Entries = [] });
-                }
+                EntityStatus[] found =
+                    await Task.WhenAll(some.Select(late => entities.GetAsync(late.Id, cancel))).ConfigureAwait(false);
+                inboxes.AddRange(found.Select(one => one.Inbox).Where(inbox => !inbox.Entries.IsEmpty)
+                    .Select(inbox => inbox with { Entries = [] }));
             }
         }
 
-        return inboxes;
+        return (inboxes, more);
     }
 }

@@ -41,6 +41,26 @@ public sealed class ConfirmationTests
         Assert.Contains("02-1", _ao.Run("kv", "get", DeadLetters, "--prefix").Out, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_preview_does_not_promise_to_cancel_the_reminder_of_a_schedule()
+    {
+        _ao.Run("kv", "put", $"{Jobs}plan/spec/ao.schedules/s", "{}\n{}");
+
+        AoOnModel.Result result = _ao.Run("inbox", "cancel", "ao.schedules/s", "next", "--dry-run", "--root", "/app/");
+
+        Assert.Contains("AO-JOB-0341", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_key_that_gets_another_value_during_the_question_is_shown_again()
+    {
+        _ao.Run("kv", "put", $"{DeadLetters}02-1", "old");
+
+        AoOnModel.Result result = _ao.Run("kv", "del", $"{DeadLetters}02-1");
+
+        Assert.Equal((0, 2), (result.Exit, _questions));
+    }
+
     [Theory]
     [InlineData("2 keys will be deleted", "kv", "del", DeadLetters, "--prefix")]
     [InlineData("2 dead letters", "job", "delete", "k/a", "--root", "/app/")]

@@ -21,4 +21,18 @@ public sealed class JsonTextTests
 
         Assert.EndsWith(new string('}', levels) + "\n", JsonText.Json(document), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("""{"n":"Zo\u00EB \u0026 \u6771","x":1.50}""", """{"n":"Zoë & 東","x":1.50}""")]
+    [InlineData("""["\u001B[0m \u0022"]""", """["\u001B[0m \""]""")]
+    [InlineData("""["half \uD83D"]""", """["half \uD83D"]""")]
+    [InlineData(@"no JSON \u00EB", @"no JSON \u00EB")]
+    public void People_read_letters_in_stored_JSON(string stored, string shown) =>
+        Assert.Equal(shown, Values.ForPeople(EscapedText.Of(stored), default));
+
+    [Theory]
+    [InlineData("0b11")]
+    [InlineData("+0x1")]
+    public void Base64_that_YAML_would_read_as_a_number_is_quoted(string text) =>
+        Assert.Equal($"value: \"{text}\"\n", JsonText.Yaml(new JsonObject { ["value"] = text }));
 }

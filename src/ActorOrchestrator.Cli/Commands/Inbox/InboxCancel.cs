@@ -2,6 +2,8 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 
@@ -22,6 +24,11 @@ internal sealed class InboxCancel : OneJobVerb
         (string kind, string id) = NameOf(call.Arguments);
         EntityStoreClient? entities = await jobs.FindEntitiesAsync(kind, stop);
         JobStatus? job = entities is null ? await FindAsync(call, etcd, jobs, stop) : null;
+        if (job is not null)
+        {
+            InboxRepairClient.RequireCancellableReminders(JobAddress.Of(kind, id));
+        }
+
         string subject = $"The reminder {name} of {kind}/{id}";
         if (!await call.ConfirmAsync(Describe("preview", $"{subject} will be cancelled."), stop))
         {

@@ -23,7 +23,9 @@ internal sealed class InboxList : PagedJobVerb
     {
         string? kind = call.Arguments.GetValue(_kind);
         Page? page = PageOf(call);
-        List<InboxStatus> entities = page is null ? await jobs.SampleEntityInboxesAsync(kind, stop) : [];
+        int limit = (int)Math.Min(int.MaxValue, LimitOf(call));
+        (List<InboxStatus> entities, int more) =
+            page is null ? await jobs.ListEntityInboxesAsync(kind, limit, stop) : ([], 0);
         ImmutableArray<InboxStatus> found = page is null
             ? WorstFirst([.. await jobs.ListInboxesAsync(kind, stop), .. entities])
             : await jobs.ListInboxesPageAsync(kind, page.Size, page.After, stop);
@@ -32,7 +34,7 @@ internal sealed class InboxList : PagedJobVerb
             await RequireKindAsync(call, etcd, jobs, kind, stop);
         }
 
-        int shown = page is null ? (int)Math.Min(found.Length, LimitOf(call)) : found.Length;
+        int shown = page is null ? Math.Min(found.Length, limit) : found.Length;
         string? lastJob = found is [.., var last] ? $"{last.Kind}/{last.Id}" : null;
         call.Print(new Report(
             ["kind", "id", "deadLetters", "commands", "oldestCommand", "reminders", "nextReminder"],
@@ -42,13 +44,8 @@ internal sealed class InboxList : PagedJobVerb
                     inbox.NextReminderAt)),
             ])
         {
-            Note = page is null ? NoteOf(found.Length, shown) : NoteOf(page, shown, lastJob),
+            Note = page is null ? NoteOf(found.Length + more, shown) : NoteOf(page, shown, lastJob),
         });
-        if (entities.Count > 0)
-        {
-            call.Progress("The entities are a sample. Run `ao entity list` for their totals.");
-        }
-
         return found.Any(inbox => inbox.DeadLetters > 0) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 

@@ -62,9 +62,13 @@ internal sealed class InboxShow() : OneJobVerb(
         $"{ListText.CountOf(inbox.DeadLetters, "dead letter")}, {ListText.CountOf(inbox.Commands, "command")} "
         + $"and {ListText.CountOf(inbox.Reminders, "reminder")}";
 
-    private static InboxEntry Shortened(InboxEntry entry) => entry.Body.Length > MaxBodyLength
-        ? entry with { Body = $"{ExceptionChain.Truncate(entry.Body, MaxBodyLength)} (-o json prints all)" }
-        : entry;
+    private static InboxEntry Shortened(InboxEntry entry)
+    {
+        string body = JsonText.Unescaped(entry.Body);
+        return body.Length > MaxBodyLength
+            ? entry with { Body = $"{ExceptionChain.Truncate(body, MaxBodyLength)} (-o json prints all)" }
+            : entry;
+    }
 
     private static Row RowOf(InboxEntry entry) => new(
         entry.Key, new StateWord(WordOf(entry.State), Values.Word(entry.State)), entry.Type, entry.Id, entry.Name,

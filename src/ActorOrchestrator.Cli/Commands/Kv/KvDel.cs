@@ -45,8 +45,8 @@ internal sealed class KvDel : Verb, IOperation
                 return ExitCodes.Done;
             }
 
-            // A key that was created while the user was being asked is not among those that were shown.
-            TxnResponse answer = await Txn.When(Guard.CreateRevision(keys).LessThan(found.Header.Revision + 1))
+            // A key that was put while the user was being asked is not what was shown.
+            TxnResponse answer = await Txn.When(Guard.ModRevision(keys).LessThan(found.Header.Revision + 1))
                 .Then(delete).CommitAsync(etcd.Kv, cancellationToken: stop);
             if (answer.Succeeded)
             {
@@ -55,7 +55,7 @@ internal sealed class KvDel : Verb, IOperation
             }
             else
             {
-                call.Progress("Nothing was deleted, because more keys have been created meanwhile.");
+                call.Progress("Nothing was deleted, because a key was put meanwhile. --yes deletes without asking.");
             }
         }
 
