@@ -47,7 +47,7 @@ internal static class Errors
             "AO-API-9505",
             "A member does not answer.",
             "It has just been killed or is hanging, it publishes no address, or it refuses the request.",
-            "Wait for its lease to expire. In your own application, set OrchestratorOptions.Address to the URL of each "
+            "Wait for its lease to expire. In your own application, set options.Advanced.Address to the URL of each "
                 + "process."),
         new(
             "AO-API-9506",
@@ -85,7 +85,7 @@ internal static class Errors
             "The request has reached another member than it was meant for.",
             "Two members publish one address, such as 127.0.0.1 on two machines; or the member has just restarted.",
             "Nothing was done. Give each member an address of its own, with --listen and --advertise, or with "
-                + "OrchestratorOptions.Address."),
+                + "options.Advanced.Address."),
         new(
             "AO-API-9513",
             "A member stopped unexpectedly.",

@@ -85,7 +85,7 @@ internal static class ConfigurationCatalogue
             "AO-CFG-4116",
             "A row filter expression cannot be parsed.",
             "It is not an SQL condition, or it uses more than columns, values and operators.",
-            "Check the character that the message names; docs/migration/tasks.md lists what is allowed."),
+            "Check the character that the message names; docs/migration/filters.md lists what is allowed."),
         new(
             "AO-CFG-4121",
             "A source's id is missing or too long.",

@@ -95,7 +95,7 @@ internal sealed class MemberClient(Func<HttpClient> connect, ClusterSecret secre
             || uri.Scheme is not ("http" or "https"))
         {
             throw Silent(
-                "it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address");
+                "it publishes no API address; an application needs the dashboard and options.Advanced.Address");
         }
 
         TimeSpan wait = method == HttpMethod.Get ? ReadTimeout : CommandTimeout;

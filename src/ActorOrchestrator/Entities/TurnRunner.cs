@@ -18,9 +18,16 @@ internal sealed class TurnRunner(
         turn.BeganAt = context.Now;
         Task<TurnResult> handling =
             EntityOrders.NeedsCodec(turn.Entry) ? context.Spec.StoreState(turn) : InstanceOf(entity).HandleAsync(turn);
-        handling = handling
-            .WaitAsync(context.Options.DeliveryTimeout ?? Timeout.InfiniteTimeSpan, context.Job.Time, default);
-        context.Then(handling, result => OnHandled(entity, turn, result), fault => OnThrown(entity, turn, fault));
+        TimeSpan limit = context.Options.DeliveryTimeout ?? Timeout.InfiniteTimeSpan;
+        context.Then(
+            handling.WaitAsync(limit, context.Job.Time, default),
+            result => OnHandled(entity, turn, result),
+            fault => OnThrown(entity, turn, Explained(fault)));
+
+        // A TimeoutException may also be the handler's own.
+        Exception Explained(Exception fault) => fault is TimeoutException && fault != handling.Exception?.InnerException
+            ? new TimeoutException($"{turn.Entry.Header?.Type} has exceeded its DeliveryTimeout of {limit}.")
+            : fault;
     }
 
     public void Fail(Entity entity, Turn turn, Exception fault)

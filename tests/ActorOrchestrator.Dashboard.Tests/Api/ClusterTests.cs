@@ -81,7 +81,7 @@ public sealed class ClusterTests : IAsyncLifetime
 
         await a.UntilAsync(
             "cluster", all => all["members"].Rows("silence"),
-            "-, it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address, "
+            "-, it publishes no API address; an application needs the dashboard and options.Advanced.Address, "
             + "The member a answers at the address of c, "
             + $"{d.Address}/other/ao/api/v1/status answers with status 404");
         Assert.Equal("c, d", (await a.GetAsync("cluster"))["concerns"].Rows("subject"));

@@ -74,6 +74,8 @@ public sealed class PartitionTests
         Task<int>[] calls = test.CallTogether([("a", new AppendLater("1")), ("a", new Append("2"))]);
 
         Assert.Equal((true, true, 1), (calls[0].IsFaulted, token.IsCancellationRequested, await calls[1]));
+        Assert.EndsWith(
+            "its DeliveryTimeout of 00:00:01.", calls[0].Exception!.InnerException!.Message, StringComparison.Ordinal);
     }
 
     [Fact]

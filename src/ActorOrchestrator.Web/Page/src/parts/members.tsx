@@ -37,4 +37,4 @@ export function whyNoTick(tree: TreeStatus) {
 export const whyUnknown = (member: ClusterMember) =>
   member.address
     ? sentence(`The member is not responding: ${member.silence}`)
-    : 'The member publishes no address. Set OrchestratorOptions.Address to its URL to see its reactors here.'
+    : 'The member publishes no address. Set options.Advanced.Address to its URL to see its reactors here.'
