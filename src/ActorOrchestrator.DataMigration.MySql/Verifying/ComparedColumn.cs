@@ -50,6 +50,9 @@ internal sealed class ComparedColumn
 
     public bool IsNullable => _sides.Any(column => column is { IsNullable: true });
 
+    /// <summary>Whether its <see cref="Form"/> is more than the column itself on some side.</summary>
+    public bool IsConverted => _sides.Index().Any(side => side.Item?.Sql.Is(Form(side.Index)) is not true);
+
     /// <summary>Whether the log spells each value as <see cref="Hex"/> does; fractions may have other zeros.</summary>
     public bool HasOneSpelling => Kind is ValueForm.Text or ValueForm.Bytes || _types.All(type => type.IsInteger);
 

@@ -1,9 +1,9 @@
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
 /// <summary>The queries that compare a table. Pure.</summary>
-/// <remarks>A row's text has its values with commas between them, the length before each value that could hold a
-/// comma, and a bit for each column that could be NULL: so no two rows have the same. Its hash is the first 64 bits
-/// of a digest. Hashes are summed, so that shards add up and twin rows do not cancel.</remarks>
+/// <remarks>In a row's text, a value that could be empty or hold a comma follows its length and a comma. Any other
+/// value ends with a comma. NULL leaves only the comma, so no two rows have the same text. A row's hash is the first
+/// 64 bits of a digest. Hashes are summed, so that shards add up and twin rows do not cancel.</remarks>
 internal sealed class TableSql(ComparedTable table)
 {
     public const int Buckets = 4_096;
@@ -11,7 +11,7 @@ internal sealed class TableSql(ComparedTable table)
     /// <summary>A row's text stays below the smallest max_allowed_packet, beyond which a server gives NULL.</summary>
     private const int InlineBytes = 1 << 20;
 
-    private const int NullsOfNumber = 32;
+    private const string Comma = "x'2c'";
 
     private readonly bool _hasSha1 = table.Sides.All(side => side.Server.HasSha1);
 
@@ -96,29 +96,38 @@ internal sealed class TableSql(ComparedTable table)
     {
         List<string> parts = [];
         long room = InlineBytes;
-        foreach (ComparedColumn column in columns.Where(one => one.Kind is not ValueForm.Document))
+        foreach (ComparedColumn column in columns)
         {
+            if (column is { IsNullable: true, IsConverted: true })
+            {
+                // A conversion that fails gives NULL, which must not be taken for the column's own.
+                parts.Add($"ISNULL({column.At(side)?.Sql ?? "0"})");
+            }
+
+            if (column.Kind is ValueForm.Document)
+            {
+                continue;
+            }
+
             string form = column.Form(side);
             if (column.Kind is not (ValueForm.Text or ValueForm.Bytes))
             {
-                parts.Add(form);
+                parts.Add($"{form},{Comma}");
             }
             else if (column.Bytes <= room)
             {
                 room -= column.Bytes;
-                parts.Add($"LENGTH({form}),{column.Binary(side)}");
+                parts.Add($"LENGTH({form}),{Comma},{column.Binary(side)}");
             }
             else
             {
                 // A value that is too long to be converted must not look like any other.
-                parts.Add($"IF({column.At(side)?.Sql ?? form} IS NULL,'',IFNULL({Digest(form)},RAND()))");
+                parts.Add($"IF({column.At(side)?.Sql ?? form} IS NULL,'',IFNULL({Digest(form)},RAND())),{Comma}");
             }
         }
 
-        parts.AddRange(
-            from some in columns.Where(one => one.IsNullable).Chunk(NullsOfNumber)
-            select string.Join('|', some.Select((one, bit) => $"ISNULL({one.At(side)?.Sql ?? "0"})<<{bit}")));
-        return $"CONCAT_WS(x'2c',{string.Join(',', parts.DefaultIfEmpty("0"))})";
+        // CONCAT_WS skips a NULL together with its separator, so the commas are arguments.
+        return $"CONCAT_WS(x'',{string.Join(',', parts.DefaultIfEmpty("0"))})";
     }
 
     /// <summary>Spelled out, since servers use no index for a comparison of whole tuples.</summary>

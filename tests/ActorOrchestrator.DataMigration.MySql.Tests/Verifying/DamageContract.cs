@@ -162,6 +162,29 @@ public sealed class DamageContract(SourceServers servers)
     }
 
     [Fact]
+    public async Task Rows_differ_if_a_value_or_a_null_has_moved_to_the_next_column()
+    {
+        const string Columns = "a INT, b INT, s VARCHAR(9), t VARCHAR(9), l LONGTEXT, m LONGTEXT";
+        (string Source, string Target)[] rows =
+        [
+            ("a = 1", "a = NULL, b = 1"), ("a = 1, b = 23", "a = 12, b = 3"), ("s = ''", "s = NULL"),
+            ("s = ''", "s = NULL, t = ''"), ("s = 'x,', t = 'y'", "s = 'x', t = ',y'"),
+            ("s = '1,x'", "s = '', t = 'x,'"), ("b = 0", "b = NULL, s = ''"), ("l = ''", "l = NULL"),
+            ("l = 'x'", "l = NULL, m = 'x'"),
+        ];
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            $"CREATE TABLE t (id INT PRIMARY KEY, {Columns})"
+            + string.Concat(rows.Select((row, id) => $";INSERT t SET id = {id}, {row.Source}")));
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.AssertEqualAsync();
+        await comparison.DamageAsync(
+            string.Join(';', rows.Select((row, id) => $"UPDATE t SET {row.Target} WHERE id = {id}")));
+
+        Assert.Equal($"t Differs -0 +0 ~{rows.Length}", Comparison.Brief(Assert.Single(await comparison.AllAsync())));
+    }
+
+    [Fact]
     public async Task Of_long_values_the_part_that_differs_is_shown()
     {
         await using Subtask subtask = await Subtask.OnAsync(
