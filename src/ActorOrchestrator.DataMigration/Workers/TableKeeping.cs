@@ -9,22 +9,7 @@ internal static class TableKeeping
     /// <returns>Whether all are registered. Before that no DDL is spoken of: the master would count too few.</returns>
     public static bool Register(WorkerTick work, ShardId shard, ShardMode mode, RunnerStatus runner)
     {
-        // An optimistic lock gets the new schema of a table with the acknowledgement, in one transaction.
-        TableName? settling = mode is ShardMode.Optimistic && runner.Ddl is { Operation: > 0 } ddl ? ddl.Table : null;
-        var stored = work.Snapshot.Entries(work.Keys.ShardTables, shard.Task, shard.Source).ToDictionary(
-            entry => new TableName(entry.Key.Schema, entry.Key.Table), entry => entry.Value.Value);
-        (TableName Table, ShardTableRecord? Record)[] changes =
-        [
-            .. from table in runner.Tables
-               let record = table.Value.ToRecord()
-               let known = stored.GetValueOrDefault(table.Key)
-               where known is null
-                   || (!IsSame(known, record) && (table.Key != settling || known.IsOutside != record.IsOutside))
-               select (table.Key, record),
-            .. from table in stored.Keys
-               where !runner.Tables.ContainsKey(table)
-               select (table, (ShardTableRecord?)null),
-        ];
+        (TableName Table, ShardTableRecord? Record)[] changes = [.. Changes(work, shard, mode, runner)];
         foreach ((TableName Table, ShardTableRecord? Record)[] some in InParts(changes))
         {
             work.Write(some.Aggregate(
@@ -32,6 +17,11 @@ internal static class TableKeeping
                 (group, change) => group.Mutate(
                     work.Keys.ShardTables, IdOf(shard, change.Table),
                     _ => change.Record is { } record ? Patch.Set(record) : Patch.Delete)));
+        }
+
+        if (changes.Length > 0)
+        {
+            return false;
         }
 
         var marker = new ShardSourceRecord(runner.Tables.Count)
@@ -50,13 +40,37 @@ internal static class TableKeeping
             Answered = runner.Ddl is { Operation: 0 } ? CollisionsOf(work, shard) : runner.Answered,
         };
         bool isMarked = work.Snapshot.ValueOf(work.Keys.ShardSources, shard) is { } told && IsSame(told, marker);
-        if (changes.Length == 0 && !isMarked)
+        if (!isMarked)
         {
             work.Write(work.Working(shard, "registered")
                 .Mutate(work.Keys.ShardSources, shard, _ => Patch.Set(marker)));
         }
 
-        return changes.Length == 0 && isMarked;
+        return isMarked;
+    }
+
+    /// <summary>The records to write, and null for each table that the runner no longer has.</summary>
+    private static IEnumerable<(TableName Table, ShardTableRecord? Record)> Changes(
+        WorkerTick work, ShardId shard, ShardMode mode, RunnerStatus runner)
+    {
+        // An optimistic lock gets the new schema of a table with the acknowledgement, in one transaction.
+        TableName? settling = mode is ShardMode.Optimistic && runner.Ddl is { Operation: > 0 } ddl ? ddl.Table : null;
+        var unmatched = work.Snapshot.Entries(work.Keys.ShardTables, shard.Task, shard.Source).ToDictionary(
+            entry => new TableName(entry.Key.Schema, entry.Key.Table), entry => entry.Value.Value);
+        foreach ((TableName name, TrackedTable table) in runner.Tables)
+        {
+            ShardTableRecord record = table.ToRecord();
+            if (!unmatched.Remove(name, out ShardTableRecord? known)
+                || (!IsSame(known, record) && (name != settling || known.IsOutside != record.IsOutside)))
+            {
+                yield return (name, record);
+            }
+        }
+
+        foreach (TableName gone in unmatched.Keys)
+        {
+            yield return (gone, null);
+        }
     }
 
     /// <summary>As many tables at once as a transaction takes.</summary>
