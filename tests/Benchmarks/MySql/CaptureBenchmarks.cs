@@ -152,7 +152,7 @@ internal static class CaptureBenchmarks
             pair.Source, $"sink: {{ type: {sink} }}\n{Tables}", start, rows, add: OrderConsumers.AddTo);
     }
 
-    private static string FolderOf(ServerPair pair) => Path.Combine(pair.Target.Folder, "out");
+    public static string FolderOf(ServerPair pair) => Path.Combine(pair.Target.Folder, "out");
 
     /// <summary>The lines of a feed to an empty folder.</summary>
     public static string Files(ServerPair pair, string rest = Tables)

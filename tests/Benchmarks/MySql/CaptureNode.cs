@@ -10,15 +10,14 @@ namespace Benchmarks.MySql;
 internal sealed class CaptureNode : IAsyncDisposable
 {
     private readonly EtcdProcess _etcd;
-    private readonly EtcdClient _client;
     private readonly Process _process;
     private readonly LocalServer _source;
 
-    private CaptureNode(string tool, EtcdProcess etcd, LocalServer source)
+    private CaptureNode(string tool, EtcdProcess etcd, LocalServer source, string[] flags)
     {
-        (_etcd, _client, _source) = (etcd, etcd.Client(), source);
+        (_etcd, Etcd, _source) = (etcd, etcd.Client(), source);
         _process = Process.Start(new ProcessStartInfo(
-            "dotnet", [tool, "node", "--with", "cdc", "--name", "n", "--endpoints", $"{etcd.Endpoint}"])
+            "dotnet", [tool, "node", .. flags, "--name", "n", "--endpoints", Endpoint])
         {
             Environment = { ["BENCH_PASSWORD"] = source.Password },
             UseShellExecute = false,
@@ -29,6 +28,14 @@ internal sealed class CaptureNode : IAsyncDisposable
         _process.BeginErrorReadLine();
         AppDomain.CurrentDomain.ProcessExit += Kill;
     }
+
+    public EtcdClient Etcd { get; }
+
+    public string Endpoint => $"{_etcd.Endpoint}";
+
+    /// <summary>The line of a feed file that names the server.</summary>
+    public string SourceLine => $"source: {{ type: mysql, hosts: '{_source.Host}:{_source.Port}', "
+        + $"user: {_source.User}, password: '${{env:BENCH_PASSWORD}}' }}";
 
     public double PeakMegabytes
     {
@@ -41,18 +48,17 @@ internal sealed class CaptureNode : IAsyncDisposable
 
     /// <param name="tool">The path of ao.dll.</param>
     /// <param name="source">The server that its feeds read.</param>
-    public static async Task<CaptureNode> StartAsync(string tool, LocalServer source) =>
-        new(tool, await EtcdProcess.StartAsync(), source);
+    /// <param name="flags">Replace <c>--with cdc</c>.</param>
+    public static async Task<CaptureNode> StartAsync(string tool, LocalServer source, string[]? flags = null) =>
+        new(tool, await EtcdProcess.StartAsync(), source, flags ?? ["--with", "cdc"]);
 
     /// <summary>Runs a feed until its status counts all rows, and removes it.</summary>
     /// <returns>The node's CPU time for each row, in microseconds.</returns>
     public async Task<double> RunAsync(string file, string start, int rows)
     {
-        var feeds = new FeedClient(_client);
+        var feeds = new FeedClient(Etcd);
         TimeSpan before = _process.TotalProcessorTime;
-        await feeds.ApplyAsync(FeedDefinition.Parse(
-            $"name: b\nsnapshot: none\nstart: {start}\n{file}\nsource: {{ type: mysql, "
-            + $"hosts: '{_source.Host}:{_source.Port}', user: {_source.User}, password: '${{env:BENCH_PASSWORD}}' }}"));
+        await feeds.ApplyAsync(FeedDefinition.Parse($"name: b\nsnapshot: none\nstart: {start}\n{file}\n{SourceLine}"));
         while (await feeds.GetAsync("b") is var feed && feed.Changes < rows)
         {
             if (feed.State is FeedState.Failed || _process.HasExited)
@@ -75,7 +81,7 @@ internal sealed class CaptureNode : IAsyncDisposable
         _process.Kill();
         await _process.WaitForExitAsync();
         _process.Dispose();
-        await _client.DisposeAsync();
+        await Etcd.DisposeAsync();
         _etcd.Dispose();
     }
 

@@ -120,8 +120,22 @@ internal static class MySqlBenchmarks
     private static async IAsyncEnumerable<Figure> MergeAsync()
     {
         await using ShardMerge merge = await ShardMerge.StartAsync(shards: 3, rowsOfEach: Scaled(200_000));
-        double[] rates = await MediansAsync(merge.ReplicateAsync, merge.MigrateAsync);
-        yield return new Figure("3 shards, transactions of 1,000 rows", rates[1], "rows/s") { Peer = rates[0] };
+        List<(MergeCost Peer, MergeCost Ours)> rounds = [];
+        while (rounds.Count < Repetitions)
+        {
+            rounds.Add((await merge.ReplicateAsync(), await merge.MigrateAsync()));
+        }
+
+        yield return Median("3 shards, transactions of 1,000 rows", "rows/s", cost => cost.Rate);
+        yield return Median("CPU time for each row", "µs", cost => cost.Own + cost.Target + cost.Shards);
+        yield return Median("of that, in the target", "µs", cost => cost.Target);
+        yield return Median("in this process, which also polls the target", "µs", cost => cost.Own);
+
+        Figure Median(string what, string unit, Func<MergeCost, double> of) =>
+            new(what, Figure.Median(rounds.Select(round => of(round.Ours))), unit)
+            {
+                Peer = Figure.Median(rounds.Select(round => of(round.Peer))),
+            };
     }
 
     private static async IAsyncEnumerable<Figure> LargeRowAsync()

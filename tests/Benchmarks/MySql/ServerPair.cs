@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorOrchestrator.Cli.LocalServers;
 using Benchmarks.Core;
 
@@ -11,6 +12,9 @@ internal sealed class ServerPair(LocalServer source, LocalServer target) : IAsyn
 
     public const string Schema = "CREATE DATABASE shop;CREATE TABLE shop.orders (id BIGINT PRIMARY KEY, customer INT, "
         + "name VARCHAR(40), amount DECIMAL(10,2), created DATETIME, note TEXT, KEY (customer))";
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public LocalServer Source => source;
 
@@ -38,6 +42,24 @@ internal sealed class ServerPair(LocalServer source, LocalServer target) : IAsyn
             kind is ServerKind.MariaDb ? "--innodb-log-file-size=256M" : "--innodb-redo-log-capacity=256M",
         ];
         return LocalServer.StartAsync(kind, TimeProvider.System, flags);
+    }
+
+    /// <summary>The server, as a task or source file names it.</summary>
+    public static string Login(LocalServer server) =>
+        $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
+
+    public static async Task UntilAsync(string what, Func<Task<bool>> condition)
+    {
+        long began = Stopwatch.GetTimestamp();
+        while (!await condition())
+        {
+            if (Stopwatch.GetElapsedTime(began) > Patience)
+            {
+                throw new TimeoutException($"Gave up waiting until {what}.");
+            }
+
+            await Task.Delay(PollInterval);
+        }
     }
 
     /// <summary>Adds rows in transactions of a size.</summary>

@@ -5,6 +5,7 @@ using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.EtcdServer;
+using Benchmarks.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -20,9 +21,6 @@ internal sealed class ShardMerge : IAsyncDisposable
 
     private const string Checksum =
         "SELECT COUNT(*),SUM(CRC32(CONCAT_WS(',',id,customer,name,amount,created,note))) FROM shop.orders";
-
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly List<LocalServer> _shards = [];
     private readonly LocalServer _target;
@@ -51,8 +49,7 @@ internal sealed class ShardMerge : IAsyncDisposable
     }
 
     /// <summary>MariaDB's multi-source replication, with one thread for each shard.</summary>
-    /// <returns>Rows a second.</returns>
-    public async Task<double> ReplicateAsync()
+    public async Task<MergeCost> ReplicateAsync()
     {
         await ResetTargetAsync();
         foreach ((int at, LocalServer shard) in _shards.Index())
@@ -63,15 +60,15 @@ internal sealed class ShardMerge : IAsyncDisposable
                 + $"MASTER_LOG_FILE='{ServerPair.Log}',MASTER_LOG_POS=4,MASTER_USE_GTID=no");
         }
 
-        double rate = await RateAsync(() => _target.ExecuteAsync("START ALL SLAVES"));
+        MergeCost cost = await MeasureAsync(() => _target.ExecuteAsync("START ALL SLAVES"));
         await _target.ExecuteAsync(
             "STOP ALL SLAVES" + string.Concat(_shards.Select((_, at) => $";RESET SLAVE 's{at}' ALL")));
-        return rate;
+        return cost;
     }
 
     /// <summary>A task with <c>shard-mode: pessimistic</c>, on a host with the master, one worker and etcd.</summary>
-    /// <returns>Rows a second, from the command that starts the task.</returns>
-    public async Task<double> MigrateAsync()
+    /// <returns>The cost from the command that starts the task.</returns>
+    public async Task<MergeCost> MigrateAsync()
     {
         await ResetTargetAsync();
         var worker = new MigrationWorkerOptions("one", Path.Combine(_target.Folder, Path.GetRandomFileName()))
@@ -90,7 +87,7 @@ internal sealed class ShardMerge : IAsyncDisposable
             MigrationClient client = host.Services.GetRequiredService<MigrationClient>();
             await AddSourcesAsync(client);
             TaskConfig task = ReadTask();
-            return await RateAsync(() => SendAsync(client, new MigrationCommand.StartTask(task)));
+            return await MeasureAsync(() => SendAsync(client, new MigrationCommand.StartTask(task)));
         }
         finally
         {
@@ -106,28 +103,11 @@ internal sealed class ShardMerge : IAsyncDisposable
         }
     }
 
-    private static string Login(LocalServer server) =>
-        $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
-
     private static async Task SendAsync(MigrationClient client, MigrationCommand command)
     {
         if (await client.AskAsync(command) is MigrationReply.Refused refused)
         {
             throw new InvalidOperationException($"{refused.Code} {refused.Message}");
-        }
-    }
-
-    private static async Task UntilAsync(string what, Func<Task<bool>> condition)
-    {
-        long began = Stopwatch.GetTimestamp();
-        while (!await condition())
-        {
-            if (Stopwatch.GetElapsedTime(began) > Patience)
-            {
-                throw new TimeoutException($"Gave up waiting until {what}.");
-            }
-
-            await Task.Delay(PollInterval);
         }
     }
 
@@ -137,6 +117,12 @@ internal sealed class ShardMerge : IAsyncDisposable
         return (Parse(row[0]!), Parse(row[1]!));
 
         static decimal Parse(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);
+    }
+
+    private static TimeSpan CpuOf(LocalServer server)
+    {
+        using var process = Process.GetProcessById(server.ProcessId!.Value);
+        return process.TotalProcessorTime;
     }
 
     private async Task AddShardAsync(int number, int rows)
@@ -154,11 +140,12 @@ internal sealed class ShardMerge : IAsyncDisposable
     {
         foreach ((int at, LocalServer shard) in _shards.Index())
         {
-            SourceConfig source = SourceFile.Read($"source-id: s{at}\nfrom: {Login(shard)}", "source").Value!;
+            SourceConfig source =
+                SourceFile.Read($"source-id: s{at}\nfrom: {ServerPair.Login(shard)}", "source").Value!;
             await SendAsync(client, new MigrationCommand.AddSource(source));
         }
 
-        await UntilAsync(
+        await ServerPair.UntilAsync(
             "the worker serves all sources",
             async () => (await client.ReadAsync(default)).View.Sources.Count(source => source.Bound is not null)
                 == _shards.Count);
@@ -172,7 +159,7 @@ internal sealed class ShardMerge : IAsyncDisposable
             name: merge
             task-mode: incremental
             shard-mode: pessimistic
-            target-database: {{Login(_target)}}
+            target-database: {{ServerPair.Login(_target)}}
             mysql-instances: [{{string.Join(", ", instances)}}]
             block-allow-list: { shop: { do-dbs: [shop] } }
             """;
@@ -183,22 +170,33 @@ internal sealed class ShardMerge : IAsyncDisposable
         $"DROP DATABASE IF EXISTS shop;DROP DATABASE IF EXISTS dm_meta;{ServerPair.Schema};RESET MASTER");
 
     /// <summary>Both sides are timed alike: until the target has the last row of each shard.</summary>
-    private async Task<double> RateAsync(Func<Task> start)
+    private async Task<MergeCost> MeasureAsync(Func<Task> start)
     {
         GC.Collect();
+        double[] before = CpuForEachRow();
         long began = Stopwatch.GetTimestamp();
         await start();
-        await UntilAsync(
+        await ServerPair.UntilAsync(
             "the target has the end of each binlog",
             async () => string.Equals(
                 await _target.ScalarAsync(CountEnds), $"{_shards.Count}", StringComparison.Ordinal));
         TimeSpan elapsed = Stopwatch.GetElapsedTime(began);
+        double[] cpu = [.. CpuForEachRow().Zip(before, (now, then) => now - then)];
 
         (decimal Rows, decimal Sum)[] shards = await Task.WhenAll(_shards.Select(ChecksumAsync));
         (decimal, decimal) expected = (shards.Sum(one => one.Rows), shards.Sum(one => one.Sum));
 
         // The connections of a batch commit one after the other, so the last row may be visible a moment early.
-        await UntilAsync("the target equals its shards", async () => await ChecksumAsync(_target) == expected);
-        return _changes / elapsed.TotalSeconds;
+        await ServerPair.UntilAsync(
+            "the target equals its shards", async () => await ChecksumAsync(_target) == expected);
+        return new MergeCost(_changes / elapsed.TotalSeconds, Own: cpu[0], Target: cpu[1], Shards: cpu[2..].Sum());
     }
+
+    private double[] CpuForEachRow() =>
+    [
+        .. _shards.Prepend(_target).Select(CpuOf).Prepend(Figure.Cpu).Select(cpu => cpu.TotalMicroseconds / _changes),
+    ];
 }
+
+/// <summary>Rows a second, and the microseconds of CPU time that each row costs this process and the servers.</summary>
+internal sealed record MergeCost(double Rate, double Own, double Target, double Shards);

@@ -26,6 +26,8 @@ internal static class WideBenchmarks
             ["kinds"] = TestKitCosts.OfKindsAsync,
             ["keys"] = () => CompareAsync(1_000, 100_000, ToolCosts.OfKeysAsync),
             ["operations"] = () => CompareAsync(1_000, 20_000, ToolCosts.OfEntitiesAsync),
+            ["tasks"] = () => CompareAsync(100, 1_000, DatabaseCosts.OfTasksAsync),
+            ["feeds"] = () => CompareAsync(100, 1_000, DatabaseCosts.OfFeedsAsync),
         };
         string[] names = [.. arguments.Where(argument => argument is not Short)];
         if (names.FirstOrDefault(name => !groups.ContainsKey(name)) is { } unknown)
