@@ -30,6 +30,13 @@ internal static class Limits
     /// <summary>Keys read from etcd at once, without values.</summary>
     public const int KeysRead = 500;
 
+    /// <summary>A count of keys above this is kept for <see cref="CountAge"/>. The page's format.ts has it too.
+    /// </summary>
+    public const int ExactCount = 1_000;
+
+    /// <summary>Ranges whose counts are kept.</summary>
+    public const int CountsKept = 1_000;
+
     /// <summary>Revisions of a key in one answer.</summary>
     public const int RevisionsListed = 20;
 
@@ -41,6 +48,9 @@ internal static class Limits
 
     /// <summary>The pause between looks is at least so many times as long as reading the keys took.</summary>
     public const int RestPerRead = 3;
+
+    /// <summary>How long the count of a large range is used before etcd walks the range again.</summary>
+    public static readonly TimeSpan CountAge = TimeSpan.FromSeconds(30);
 
     /// <summary>A stream gets a comment after so long, so that proxies keep it open.</summary>
     public static readonly TimeSpan StreamSilence = TimeSpan.FromSeconds(15);

@@ -33,8 +33,10 @@ internal static class MigrationRoutes
         api.MapGet("/locks", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
                 (await call.MigrationAsync()).Locks, TextsOf, one => one.IsStuck || one.HasConflict ? 0 : 1))
             .WithSummary("Schema changes that wait, with their steps or their columns.");
-        api.MapGet("/operations", OperationsAsync).WithSummary("Commands that take several steps.");
-        api.MapGet("/journal", JournalAsync).WithSummary("The last 1,000 decisions of leaders, oldest first.");
+        api.MapGet("/operations", OperationsAsync)
+            .WithSummary("Commands that take several steps, oldest first; with limit, running, then newest first.");
+        api.MapGet("/journal", JournalAsync)
+            .WithSummary("The last 1,000 decisions of leaders, oldest first; with limit, a page of all, newest first.");
     }
 
     private static IEnumerable<object?> TextsOf(LockInfo one) =>
@@ -42,6 +44,9 @@ internal static class MigrationRoutes
         one.Lock, one.Status, one.Mode, .. one.WaitsFor, .. one.Sources.Select(source => source.Source),
         .. one.Waits.SelectMany(wait => wait.Ddls.Add(wait.Reason)),
     ];
+
+    private static IEnumerable<object?> TextsOf(JournalView one) =>
+        [FormattableString.Invariant($"{one.At:u}"), one.Term, one.Subject, one.Cause, .. one.Explain];
 
     private static IEnumerable<object?> TextsOf(WorkerInfo one) =>
         [one.Worker, one.Stage, one.IsDraining ? "draining" : null, one.IsCordoned ? "cordoned" : null, .. one.Sources];
@@ -65,20 +70,28 @@ internal static class MigrationRoutes
         ];
     }
 
-    private static async Task<ImmutableArray<OperationInfo>> OperationsAsync([AsParameters] ClusterCall call)
+    private static async Task<ImmutableArray<OperationInfo>> OperationsAsync(
+        [AsParameters] ClusterCall call, [AsParameters] Paging page)
     {
         SchedulerView view = (await call.MigrationAsync()).Picture.View;
-        return [.. OperationView.Of(view.Keys, view.Snapshot).Select(MigrationViews.Of)];
+        IEnumerable<OperationInfo> all = OperationView.Of(view.Keys, view.Snapshot).Select(MigrationViews.Of);
+        return page.Of(
+            page.Limit is null ? all : all.Reverse(),
+            one => [one.Kind, one.State, one.Step, one.Code, one.Result, .. one.On, .. one.Notes],
+            one => one.State is OperationState.Running ? 0 : 1);
     }
 
     private static async Task<ImmutableArray<JournalEntry>> JournalAsync(
-        [AsParameters] ClusterCall call, string? subject, DateTimeOffset? since)
+        [AsParameters] ClusterCall call, [AsParameters] Paging page, string? subject, DateTimeOffset? since)
     {
         SchedulerView view = (await call.MigrationAsync()).Picture.View;
         IEnumerable<JournalView> all = JournalView.Of(view.Keys, view.Snapshot).Where(entry => !(entry.At <= since));
         IEnumerable<JournalView> chosen = subject is null ? all
             : all.SelectMany(entry => entry.Parts)
                 .Where(part => part.Subject.Equals(subject, StringComparison.Ordinal));
-        return [.. chosen.TakeLast(MaxJournalEntries).Select(MigrationViews.Of)];
+        IEnumerable<JournalView> found = page.Limit is null
+            ? page.Of(chosen, TextsOf, _ => 0).TakeLast(MaxJournalEntries)
+            : page.Of(chosen.Reverse(), TextsOf, _ => 0);
+        return [.. found.Select(MigrationViews.Of)];
     }
 }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.Entities;
+using Google.Protobuf;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -9,9 +10,7 @@ namespace ActorOrchestrator.Dashboard.Api;
 /// <summary>The entities. They are read from etcd on request, which activates none.</summary>
 internal static class EntityRoutes
 {
-    private const int DefaultPageSize = 50;
     private const int MaxPageSize = 10_000;
-    private const int MaxOffset = 100_000;
 
     public static void Map(RouteGroupBuilder entities)
     {
@@ -43,29 +42,34 @@ internal static class EntityRoutes
     private static async Task<EntityPage> ListAsync(
         [AsParameters] ClusterCall call, string kind, string? after, [AsParameters] Paging paging)
     {
-        (int offset, int limit) = BoundsOf(paging);
-        string prefix = paging.Search ?? "";
-        EntityStoreClient entities = await FindAsync(call, kind);
-        ImmutableArray<string> ids = await entities.ListPageAsync(prefix, offset + limit, after, call.Aborted());
-        long total = await entities.CountAsync(prefix, after, call.Aborted());
-        paging.SetTotal(total);
-        return new EntityPage([.. ids.Skip(offset)], Math.Max(0, total - offset));
+        (int offset, int limit) = paging.Bounds(MaxPageSize);
+        EntityKeys keys = (await FindAsync(call, kind)).Keys;
+        var matches = KeyRange.Prefix(keys.Record(paging.Search ?? ""));
+        ByteString start = matches.Key;
+        if (!string.IsNullOrEmpty(after))
+        {
+            var next = ByteString.CopyFromUtf8(keys.Record(after) + '\0');
+            start = next.Span.SequenceCompareTo(start.Span) > 0 ? next : start;
+        }
+
+        IEtcdKv kv = (await call.SubjectAsync()).Etcd.Kv;
+        RangeResponse page = start.Span.SequenceCompareTo(matches.End.Span) < 0
+            ? await call.Host.Ranges.FirstAsync(kv, start, matches.End, offset + limit, revision: 0, call.Aborted())
+            : new RangeResponse();
+        paging.SetTotal(page.Count);
+        return new EntityPage(
+            [.. page.Kvs.Skip(offset).Select(record => keys.IdOf(record.Key))], Math.Max(0, page.Count - offset));
     }
 
     private static async Task<ImmutableArray<EntityExample>> ListBacklogAsync(
         [AsParameters] ClusterCall call, string kind, [AsParameters] Paging paging)
     {
-        (int offset, int limit) = BoundsOf(paging);
+        (int offset, int limit) = paging.Bounds(MaxPageSize);
         var backlog = new BacklogPageClient((await call.SubjectAsync()).Etcd, await FindAsync(call, kind));
         (List<LateEntity> page, int total) = await backlog.ReadAsync(paging.Search, offset, limit, call.Aborted());
         paging.SetTotal(total);
         return [.. page.Select(one => new EntityExample(one.Id, one.Since, one.Error))];
     }
-
-    private static (int Offset, int Limit) BoundsOf(Paging paging) =>
-        paging.Limit is < 1 or > MaxPageSize || paging.Offset is < 0 or > MaxOffset
-            ? throw ApiException.Invalid($"limit must be 1 to {MaxPageSize}, and offset 0 to {MaxOffset}.")
-            : (paging.Offset ?? 0, paging.Limit ?? DefaultPageSize);
 
     private static async Task<EntityDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
     {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
@@ -19,21 +20,10 @@ internal sealed record InboxChange(
 
     public required bool IsForEntities { get; init; }
 
-    /// <summary>Whether the order applies to no entry with the key. That cannot be told if there are more than the
-    /// inbox lists.</summary>
-    public bool IsKeyUnknown
-    {
-        get
-        {
-            if (Entry is { } entry)
-            {
-                return Order is InboxOrder.Retry && entry is { State: not InboxEntryState.DeadLetter, IsSaved: false };
-            }
-
-            return Key is not null
-                && Inboxes.All(inbox => inbox.Entries.Length == inbox.DeadLetters + inbox.Commands + inbox.Reminders);
-        }
-    }
+    /// <summary>Whether the order applies to no entry with the key.</summary>
+    public bool IsKeyUnknown => Entry is { } entry
+        ? Order is InboxOrder.Retry && entry is { State: not InboxEntryState.DeadLetter, IsSaved: false }
+        : Key is not null;
 
     /// <summary>How many dead letters, or entries with the key, it is expected to affect.</summary>
     public long Count => Key is null ? Inboxes.Sum(inbox => inbox.DeadLetters) : 1;
@@ -68,6 +58,18 @@ internal sealed record InboxChange(
         InboxEntryState.Reminder => "reminder",
         _ => Order is InboxOrder.RetryNow ? "failing message" : "dead letter",
     };
+
+    /// <summary>The change of one inbox.</summary>
+    public static async Task<InboxChange> OfAsync(
+        JobClient client, InboxStatus inbox, InboxOrder order, string? key, long asOf, CancellationToken stop)
+    {
+        InboxReader reader = await InboxReader.OfAsync(client, inbox, stop);
+        return new InboxChange(inbox.Kind, inbox.Id, [await reader.IncludingAsync(key, stop)], order, key)
+        {
+            AsOf = asOf,
+            IsForEntities = reader.IsForEntities,
+        };
+    }
 
     /// <summary>What it has done.</summary>
     public string OutcomeOf(long count)

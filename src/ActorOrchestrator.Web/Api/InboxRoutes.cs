@@ -1,3 +1,4 @@
+using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Entities;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -9,6 +10,8 @@ namespace ActorOrchestrator.Dashboard.Api;
 /// </summary>
 internal static class InboxRoutes
 {
+    private const int MaxPageSize = 200;
+
     public static void Map(RouteGroupBuilder inbox)
     {
         inbox.MapGet("", ShowAsync).WithSummary("The dead letters, commands and reminders of one job or entity.");
@@ -16,8 +19,28 @@ internal static class InboxRoutes
         inbox.MapPost("/all/{order}", CommandAllAsync).WithSummary("Retries or discards for all jobs of a kind.");
     }
 
-    private static async Task<InboxInfo> ShowAsync([AsParameters] ClusterCall call, string kind, string id) =>
-        InboxInfo.Of(await FindAsync((await call.SubjectAsync()).Jobs(), kind, id, call.Aborted()));
+    private static async Task<InboxInfo> ShowAsync(
+        [AsParameters] ClusterCall call, string kind, string id, Word<InboxEntryState>? entries, int? offset,
+        int? limit)
+    {
+        if (entries is null && (offset, limit) is not (null, null))
+        {
+            throw ApiException.Invalid("The parameters offset and limit need the parameter entries.");
+        }
+
+        JobClient client = (await call.SubjectAsync()).Jobs();
+        InboxStatus inbox = await FindAsync(client, kind, id, call.Aborted());
+        if (entries?.Value is not { } state)
+        {
+            return InboxInfo.Of(inbox);
+        }
+
+        var paging = new Paging(call.Http, Search: null, offset, limit);
+        (int skipped, int size) = paging.Bounds(MaxPageSize);
+        InboxReader reader = await InboxReader.OfAsync(client, inbox, call.Aborted());
+        paging.SetTotal(reader.CountOf(state));
+        return InboxInfo.Of(inbox with { Entries = await reader.PageAsync(state, skipped, size, call.Aborted()) });
+    }
 
     private static async Task<NodeAnswer> CommandAsync(
         [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, string id, string? entry,
@@ -36,11 +59,7 @@ internal static class InboxRoutes
         JobClient client = (await call.SubjectAsync()).Jobs();
         long revision = await RevisionAsync(client, asOf, call.Aborted());
         InboxStatus inbox = await FindAsync(client, kind, id, call.Aborted());
-        var change = new InboxChange(kind, id, [inbox], order.Value, entry)
-        {
-            AsOf = revision,
-            IsForEntities = await client.FindEntitiesAsync(kind, call.Aborted()) is not null,
-        };
+        InboxChange change = await InboxChange.OfAsync(client, inbox, order.Value, entry, revision, call.Aborted());
         return await SendAsync(client, change, isPreviewed: asOf is not null, dryRun, call.Aborted());
     }
 

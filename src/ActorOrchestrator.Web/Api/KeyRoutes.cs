@@ -32,5 +32,6 @@ internal static class KeyRoutes
             .WithSummary("Deletes one key.");
     }
 
-    private static async Task<KeyStore> StoreAsync(ClusterCall call) => new(await call.SubjectAsync());
+    private static async Task<KeyStore> StoreAsync(ClusterCall call) =>
+        new(await call.SubjectAsync(), call.Host.Ranges);
 }

@@ -8,6 +8,8 @@ namespace ActorOrchestrator.Dashboard.Api;
 internal sealed record Paging(HttpContext Http, string? Search, int? Offset, int? Limit)
 {
     private const string TotalHeader = "X-Total-Count";
+    private const int DefaultLimit = 50;
+    private const int MaxOffset = 100_000;
 
     /// <param name="all">The list.</param>
     /// <param name="textsOf">What is searched in an item.</param>
@@ -30,6 +32,12 @@ internal sealed record Paging(HttpContext Http, string? Search, int? Offset, int
             throw ApiException.Invalid("offset must be at least 0, and limit at least 1.");
         }
     }
+
+    /// <summary>For a list that is read from etcd, and therefore never whole.</summary>
+    /// <exception cref="ApiException">A parameter is out of bounds.</exception>
+    public (int Offset, int Limit) Bounds(int maxLimit) => Limit < 1 || Limit > maxLimit || Offset is < 0 or > MaxOffset
+        ? throw ApiException.Invalid($"limit must be 1 to {maxLimit}, and offset 0 to {MaxOffset}.")
+        : (Offset ?? 0, Limit ?? DefaultLimit);
 
     public void SetTotal(long matches) =>
         Http.Response.Headers[TotalHeader] = matches.ToString(CultureInfo.InvariantCulture);

@@ -17,7 +17,9 @@ internal sealed record EntityExample(
 
 /// <summary>A page of the entities that have a state or a reminder.</summary>
 internal sealed record EntityPage(
-    ImmutableArray<string> Ids, [Description("How many there are on this page and after it.")] long Remaining);
+    ImmutableArray<string> Ids,
+    [Description("How many there are on this page and after it. A count above 1,000 can be 30 seconds old.")]
+    long Remaining);
 
 /// <summary>One entity. The routes of inboxes show and change its messages.</summary>
 internal sealed record EntityDetail(

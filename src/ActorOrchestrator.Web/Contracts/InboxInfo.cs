@@ -18,7 +18,7 @@ internal sealed record InboxCounts(
 /// <summary>A job's inbox.</summary>
 internal sealed record InboxInfo(
     InboxCounts Counts,
-    [Description("The first 50 of each state: dead letters, commands in delivery order, and reminders.")]
+    [Description("A page, or the first 50 of each state: dead letters, commands in delivery order, and reminders.")]
     ImmutableArray<InboxEntryInfo> Entries)
 {
     public static InboxInfo Of(InboxStatus inbox) =>

@@ -12,7 +12,8 @@ internal sealed record KeyList(
     [Description("Pass this as the from parameter to get the next page; null on the last page.")] string? Next);
 
 /// <summary>Keys that agree up to a slash.</summary>
-internal sealed record KeyFolder(string Prefix, long Keys);
+internal sealed record KeyFolder(
+    string Prefix, [Description("A count above 1,000 can be 30 seconds old.")] long Keys);
 
 /// <summary>A key, without its value.</summary>
 internal sealed record KeyEntry(

@@ -19,6 +19,8 @@ internal sealed class DashboardHost(IServiceProvider services, WebOptions option
 
     public TimeProvider Time { get; } = DashboardDefaults.ClockOf(services);
 
+    public RangeReader Ranges => field ??= new RangeReader(Time);
+
     /// <summary>Known when the host has started.</summary>
     public Task<Subject> Subject => _subject.Task;
 

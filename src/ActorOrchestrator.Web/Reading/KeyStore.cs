@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace ActorOrchestrator.Dashboard.Reading;
 
 /// <summary>Lists, reads and changes the keys that the dashboard may show.</summary>
-internal sealed class KeyStore(Subject subject)
+internal sealed class KeyStore(Subject subject, RangeReader ranges)
 {
     private const int KeysReadWhole = 20;
 
@@ -32,9 +32,7 @@ internal sealed class KeyStore(Subject subject)
         long revision = 0;
         while (next is not null && folders.Count + keys.Count < Limits.KeysListed)
         {
-            RangeResponse page = await Kv.RangeAsync(
-                new() { Key = next, RangeEnd = all.End, KeysOnly = true, Limit = Limits.KeysRead, Revision = revision },
-                Call, stop);
+            RangeResponse page = await ranges.FirstAsync(Kv, next, all.End, Limits.KeysRead, revision, stop);
             revision = revision == 0 ? page.Header.Revision : revision;
             next = null;
             foreach (IGrouping<(ByteString Name, bool IsFolder), KeyValue> entry in page.Kvs.GroupBy(EntryOf))
@@ -168,10 +166,8 @@ internal sealed class KeyStore(Subject subject)
             [.. below.Zip(counts, (shown, count) => new KeyFolder(KeyText.Of(shown), count.Count))], [], Next: null);
     }
 
-    private async Task<RangeResponse> CountAsync(ByteString prefix, long revision, CancellationToken stop) =>
-        await Kv.RangeAsync(
-            new() { Key = Below(prefix).Key, RangeEnd = Below(prefix).End, CountOnly = true, Revision = revision },
-            Call, stop);
+    private Task<RangeResponse> CountAsync(ByteString prefix, long revision, CancellationToken stop) =>
+        ranges.FirstAsync(Kv, Below(prefix).Key, Below(prefix).End, limit: 1, revision, stop);
 
     private bool IsShown(ByteString key) => subject.KeyPrefixes.Any(shown => key.Span.StartsWith(shown.Span));
 

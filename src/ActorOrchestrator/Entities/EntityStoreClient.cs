@@ -31,6 +31,8 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
 
     public StateScanClient States => field ??= new(inboxes.Etcd, Keys);
 
+    private KeyRange Records => KeyRange.Prefix(Keys.Record(""));
+
     /// <returns>The kinds that were ever hosted or sent to, each with its number of partitions or 0.</returns>
     public static async Task<SortedDictionary<string, int>> ListKindsAsync(
         IEtcdClient etcd, InboxKeys keys, CancellationToken cancel)
@@ -60,41 +62,18 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
     public Task<RangeResponse[]> ReadAsync(IEnumerable<RequestOp> reads, CancellationToken cancel) =>
         JobClient.Guarded(mayWrite: false, () => ReadAsync(inboxes.Etcd, reads, cancel));
 
-    public Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel) =>
-        ListPageAsync(prefix: "", limit, after, cancel);
-
-    /// <summary>Lists the ids that begin with a prefix.</summary>
-    public async Task<ImmutableArray<string>> ListPageAsync(
-        string prefix, int limit, string? after, CancellationToken cancel)
+    public async Task<ImmutableArray<string>> ListPageAsync(int limit, string? after, CancellationToken cancel)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        var all = KeyRange.Prefix(Keys.Record(prefix));
+        ByteString? last = string.IsNullOrEmpty(after) ? null : ByteString.CopyFromUtf8(Keys.Record(after));
         List<KeyValue> page = await JobClient.Guarded(
-            mayWrite: false, () => _ids.ReadAsync(all, LastKeyIn(all, after), limit, keysOnly: true, cancel))
-            .ConfigureAwait(false);
+            mayWrite: false, () => _ids.ReadAsync(Records, last, limit, keysOnly: true, cancel)).ConfigureAwait(false);
         return [.. page.Select(record => Keys.IdOf(record.Key))];
     }
 
-    /// <summary>Counts the ids behind one, or all. etcd walks them all for it.</summary>
-    public Task<long> CountAsync(string? after, CancellationToken cancel) => CountAsync(prefix: "", after, cancel);
-
-    /// <summary>Counts only the ids that begin with a prefix.</summary>
-    public async Task<long> CountAsync(string prefix, string? after, CancellationToken cancel)
-    {
-        var rest = KeyRange.Prefix(Keys.Record(prefix));
-        if (LastKeyIn(rest, after) is { } last)
-        {
-            var next = ByteString.CopyFrom([.. last.Span, 0]);
-            if (next.Span.SequenceCompareTo(rest.End.Span) >= 0)
-            {
-                return 0;
-            }
-
-            rest = KeyRange.Between(next, rest.End);
-        }
-
-        return (await ReadAsync([TxnParts.Count(rest)], cancel).ConfigureAwait(false))[0].Count;
-    }
+    /// <summary>Counts the ids. etcd walks them all for it.</summary>
+    public async Task<long> CountAsync(CancellationToken cancel) =>
+        (await ReadAsync([TxnParts.Count(Records)], cancel).ConfigureAwait(false))[0].Count;
 
     public async Task<ImmutableArray<InboxEntry>> ListDeadLettersAsync(
         int limit, string? after, CancellationToken cancel)
@@ -191,11 +170,4 @@ internal sealed class EntityStoreClient(InboxClient inboxes, string kind)
 
     public static IEnumerable<LateEntity> LateEntitiesOf(RangeResponse reports) =>
         reports.Kvs.SelectMany(report => PartitionReport.Decode(report.Value)?.Entities ?? []);
-
-    /// <returns>Null if the page begins with the range.</returns>
-    private ByteString? LastKeyIn(KeyRange range, string? after)
-    {
-        var last = ByteString.CopyFromUtf8(Keys.Record(after ?? ""));
-        return string.IsNullOrEmpty(after) || last.Span.SequenceCompareTo(range.Key.Span) < 0 ? null : last;
-    }
 }

@@ -34,7 +34,8 @@ public sealed class KeyLeaseTests
                 MembersPath = "",
                 Resigned = ByteString.Empty,
                 Codec = null!,
-            });
+            },
+            new RangeReader(model.Time));
             return await keys.ListAsync(prefix, ByteString.Empty, CancellationToken.None);
         });
 

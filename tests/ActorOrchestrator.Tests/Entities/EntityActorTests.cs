@@ -95,7 +95,7 @@ public sealed class EntityActorTests
         async Task<long> CountAsync()
         {
             var store = new EntityStoreClient(new JobClient(service.Etcd, KeyPrefix.Of("/app/")).Inboxes, "accounts");
-            return await store.CountAsync(after: null, default);
+            return await store.CountAsync(default);
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed class EntityList : JobVerb
         List<Row> rows = [];
         foreach (EntityKindInfo kind in kinds)
         {
-            long count = await new EntityStoreClient(jobs.Inboxes, kind.Kind).CountAsync(after: null, stop);
+            long count = await new EntityStoreClient(jobs.Inboxes, kind.Kind).CountAsync(stop);
             rows.Add(new Row(kind.Kind, count, kind.Partitions, kind.Commands, kind.DeadLetters));
         }
 

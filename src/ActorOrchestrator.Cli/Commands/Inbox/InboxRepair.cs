@@ -89,11 +89,7 @@ internal sealed class InboxRepair : OneJobVerb
         if (!isForKind)
         {
             InboxStatus inbox = await FindInboxAsync(call, etcd, jobs, stop);
-            return new InboxChange(inbox.Kind, inbox.Id, [inbox], order, key)
-            {
-                AsOf = asOf,
-                IsForEntities = await jobs.FindEntitiesAsync(inbox.Kind, stop) is not null,
-            };
+            return await InboxChange.OfAsync(jobs, inbox, order, key, asOf, stop);
         }
 
         if (key is not null || KindAlone(call.Arguments) is not { } kind)

@@ -101,7 +101,7 @@ function Ids({ kind }: { kind: string }) {
         <input name="entity" aria-label="Id of an entity" placeholder="Id of an entity" required spellcheck={false} />
         <button type="submit">Find</button>
       </form>
-      <Paged<EntityPage> route={withQuery('entities/ids', { kind })} pause={pause}>
+      <Paged<EntityPage> route={withQuery('entities/ids', { kind })} pause={pause} countsKeys>
         {({ ids }) => (
           <Table
             label="Entities"

@@ -5,10 +5,13 @@ import { Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { openDialog } from '../parts/Dialog'
 import { number, shortened } from '../parts/format'
+import { Paged } from '../parts/Paged'
 import { StackTrace } from '../parts/StackTrace'
 import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { When } from '../parts/Time'
+
+const pause = 2000
 
 type EntryColumn = Column<InboxEntryInfo>
 
@@ -125,11 +128,22 @@ export function Inbox({ job }: { job: Pick<JobInfo, 'kind' | 'id'> }) {
   )
 
   return (
-    <Loaded live={useLive<InboxInfo>(withQuery('jobs/inbox', name), 2000)}>
+    <Loaded live={useLive<InboxInfo>(withQuery('jobs/inbox', name), pause)}>
       {({ counts, entries }) => {
         const section = (title: string, state: InboxEntryState, total: number) => {
           const rows = entries.filter((entry) => entry.state === state)
           const isDead = state === 'deadLetter'
+          const table = (shown: InboxEntryInfo[]) => (
+            <Table
+              label={title}
+              rows={shown}
+              id={(entry) => entry.key}
+              empty="This page is empty."
+              columns={columns[state]}
+              commands={isDead ? orders : waitingOrders}
+            />
+          )
+          const route = withQuery('jobs/inbox', { ...name, entries: isDead ? 'dead-letter' : state })
           return (
             rows.length > 0 && (
               <section class="inbox">
@@ -137,17 +151,15 @@ export function Inbox({ job }: { job: Pick<JobInfo, 'kind' | 'id'> }) {
                   <h3>
                     {title}: {number(total)}
                   </h3>
-                  {total > rows.length && <span class="muted">The first {rows.length} are shown.</span>}
                   {isDead && <div class="actions">{orders()}</div>}
                 </div>
-                <Table
-                  label={title}
-                  rows={rows}
-                  id={(entry) => entry.key}
-                  empty={null}
-                  columns={columns[state]}
-                  commands={isDead ? orders : waitingOrders}
-                />
+                {total > rows.length ? (
+                  <Paged<InboxInfo> name={state} route={route} pause={pause}>
+                    {(page) => table(page.entries)}
+                  </Paged>
+                ) : (
+                  table(rows)
+                )}
               </section>
             )
           )

@@ -1,8 +1,8 @@
-import { useLive } from '../api/live'
 import type { ClusterInfo, JournalEntry } from '../api/types'
-import { Card, Loaded } from '../parts/Card'
+import { Card } from '../parts/Card'
 import { Events } from '../parts/Events'
 import { utc } from '../parts/format'
+import { Paged } from '../parts/Paged'
 import { Table } from '../parts/Table'
 import { Clock } from '../parts/Time'
 
@@ -17,11 +17,11 @@ export const Journal = ({ info }: { info: ClusterInfo }) => (
 
 const Decisions = () => (
   <Card title="Leader decisions">
-    <Loaded live={useLive<JournalEntry[]>('journal', 2000)}>
+    <Paged<JournalEntry[]> route="journal" pause={2000}>
       {(entries) => (
         <Table
           label="Decisions"
-          rows={entries.toReversed()}
+          rows={entries}
           id={(entry) => entry.id}
           empty="No decisions have been recorded yet."
           columns={[
@@ -45,6 +45,6 @@ const Decisions = () => (
           ]}
         />
       )}
-    </Loaded>
+    </Paged>
   </Card>
 )

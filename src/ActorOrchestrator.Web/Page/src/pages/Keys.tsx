@@ -3,7 +3,7 @@ import { useLive } from '../api/live'
 import type { ClusterInfo, KeyEntry, KeyFolder, KeyList } from '../api/types'
 import { Card, Empty, Loaded } from '../parts/Card'
 import { Unfiltered } from '../parts/filter'
-import { count, exact } from '../parts/format'
+import { about, count, exact } from '../parts/format'
 import { Table } from '../parts/Table'
 import { linkTo, linkWith, parameter } from '../shell/route'
 import { edit, KeyValue, keyPause } from './KeyValue'
@@ -64,7 +64,7 @@ export function Keys({ info }: { info: ClusterInfo }) {
                     name: 'Contents',
                     kind: 'figure',
                     value: (one) => ('keys' in one ? one.keys : null),
-                    cell: (one) => ('keys' in one ? count(one.keys, 'key') : one.lease && 'leased'),
+                    cell: (one) => ('keys' in one ? about(one.keys) + count(one.keys, 'key') : one.lease && 'leased'),
                   },
                   { name: 'Revision', kind: 'figure', value: (one) => ('key' in one ? one.modRevision : null) },
                 ]}

@@ -1,13 +1,14 @@
 import { path } from '../api/http'
-import { useLive, useSeries } from '../api/live'
+import { useSeries } from '../api/live'
 import type { OperationInfo, SubtaskInfo, TaskInfo, VerifyInfo } from '../api/types'
 import { Card, Empty } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
+import { Unfiltered } from '../parts/filter'
 import { count } from '../parts/format'
 import { Mark } from '../parts/Mark'
-import { Paged } from '../parts/Paged'
+import { Paged, usePage } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
@@ -16,13 +17,20 @@ import { linkTo, parameter } from '../shell/route'
 import { TaskDetails } from './TaskDetails'
 
 export function Tasks() {
-  const operations = useLive<OperationInfo[]>('operations').data
+  const { live, buttons } = usePage<OperationInfo[]>('operations', 'operations', 50)
   return (
     <>
       <Paged<TaskInfo[]> route="tasks" limit={10}>
         {(tasks) => <TaskList tasks={tasks} />}
       </Paged>
-      {!!operations?.length && <Operations operations={operations} />}
+      {!!live.data?.total && (
+        <Card title="Operations">
+          <Unfiltered>
+            <Operations operations={live.data.page} />
+          </Unfiltered>
+          {buttons}
+        </Card>
+      )}
     </>
   )
 }
@@ -140,7 +148,7 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
 )
 
 const Where = ({
-  subtask: { task, source, unit, position, lock, code, reason, warnings, since, nextTry },
+  subtask: { unit, position, lock, code, reason, warnings, since, nextTry },
 }: {
   subtask: SubtaskInfo
 }) => (
@@ -155,7 +163,7 @@ const Where = ({
         ) : (
           <Prose text={reason} />
         )}{' '}
-        <ErrorCode code={code} names={{ task, source }} />{' '}
+        <ErrorCode code={code} />{' '}
         {since && (
           <div class="muted">
             for <Age of={since} />
@@ -166,7 +174,7 @@ const Where = ({
             )}
           </div>
         )}
-        {code && <Workaround code={code} after={reason} names={{ task, source }} />}
+        {code && <Workaround code={code} after={reason} />}
       </div>
     )}
     {warnings.map((warning) => (
@@ -179,37 +187,35 @@ const Where = ({
 const notesOf = ({ notes, result }: OperationInfo) => notes.filter((note) => note !== result)
 
 const Operations = ({ operations }: { operations: OperationInfo[] }) => (
-  <Card title="Operations">
-    <Table
-      label="Operations"
-      rows={operations.toReversed()}
-      id={(one) => one.operation}
-      empty="There are no operations."
-      columns={[
-        { name: 'Kind', value: (one) => one.kind },
-        { name: 'Applies to', value: (one) => one.on.join(', ') },
-        {
-          name: 'State',
-          value: (one) => one.state,
-          cell: ({ state }) => (
-            <Mark tone={state === 'done' ? 'good' : state === 'failed' ? 'bad' : 'warn'}>{state}</Mark>
-          ),
-        },
-        { name: 'Started', value: (one) => one.startedAt, cell: (one) => <Ago at={one.startedAt} /> },
-        {
-          name: 'Steps',
-          kind: 'prose',
-          value: (one) => [...notesOf(one), one.result ?? `At step ${one.step}.`].join(' '),
-          cell: (one) => (
-            <>
-              {notesOf(one).join(' ')} <b>{one.result ?? `At step ${one.step}.`}</b> <ErrorCode code={one.code} />
-            </>
-          ),
-        },
-      ]}
-      commands={({ operation, state }) =>
-        state === 'running' && <Command label="Cancel" of={operation} route={path`operations/${operation}/cancel`} />
-      }
-    />
-  </Card>
+  <Table
+    label="Operations"
+    rows={operations}
+    id={(one) => one.operation}
+    empty="This page is empty."
+    columns={[
+      { name: 'Kind', value: (one) => one.kind },
+      { name: 'Applies to', value: (one) => one.on.join(', ') },
+      {
+        name: 'State',
+        value: (one) => one.state,
+        cell: ({ state }) => (
+          <Mark tone={state === 'done' ? 'good' : state === 'failed' ? 'bad' : 'warn'}>{state}</Mark>
+        ),
+      },
+      { name: 'Started', value: (one) => one.startedAt, cell: (one) => <Ago at={one.startedAt} /> },
+      {
+        name: 'Steps',
+        kind: 'prose',
+        value: (one) => [...notesOf(one), one.result ?? `At step ${one.step}.`].join(' '),
+        cell: (one) => (
+          <>
+            {notesOf(one).join(' ')} <b>{one.result ?? `At step ${one.step}.`}</b> <ErrorCode code={one.code} />
+          </>
+        ),
+      },
+    ]}
+    commands={({ operation, state }) =>
+      state === 'running' && <Command label="Cancel" of={operation} route={path`operations/${operation}/cancel`} />
+    }
+  />
 )

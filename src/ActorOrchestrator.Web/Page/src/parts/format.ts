@@ -26,6 +26,9 @@ export const clock = (time: string | number) => new Date(time).toLocaleTimeStrin
 
 export const utc = (time: string | number) => `${new Date(time).toISOString().replace('T', ' ').slice(0, -1)} UTC`
 
+/** Qualifies a count of keys. The server keeps one above 1,000 for a while, because etcd walks all keys for it. */
+export const about = (keys: number) => (keys > 1000 ? 'about ' : '')
+
 /** sessionLost becomes "session lost". */
 export const words = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
