@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorOrchestrator.EtcdServer;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -166,6 +167,17 @@ public sealed class ClusterTests : IAsyncLifetime
 
         await app.UntilAsync("store", store => $"{store["members"].Where("id", follower)["role"]}", "leader");
         Assert.Equal($"{urls[1]} is defragmented.", await app.PostAsync($"store/defragment?endpoint={urls[1]}"));
+
+        // To a dashboard that has only the leader's endpoint, the other member is as silent as a dead one.
+        JsonNode members = (await app.GetAsync("store"))["members"]!;
+        int leader = $"{members.Where("id", follower)["name"]}" is "e0" ? 0 : 1;
+        await using var partial = EtcdClient.Connect(urls[leader]);
+        await using App other = await App.StartAsync((builder, _) => builder.Services.AddSingleton<IEtcdClient>(partial)
+            .AddActorOrchestratorDashboard(o => (o.Root, o.AllowCommands) = ("/shop/", true)));
+        string silent = $"{members.Where("name", $"e{1 - leader}")["id"]}";
+        Assert.Contains(
+            "If it is down, writes pause and the transfer fails.",
+            await other.PostAsync($"store/move-leader?to={silent}&dryRun=true"), StringComparison.Ordinal);
     }
 
     private static async Task<StreamReader> OpenAsync(App app, long lastEventId)

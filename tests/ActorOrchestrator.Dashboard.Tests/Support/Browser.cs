@@ -45,6 +45,9 @@ public sealed class Browser : IAsyncLifetime
             Permissions = ["clipboard-read", "clipboard-write"],
             ReducedMotion = ReducedMotion.Reduce,
             TimezoneId = "UTC",
+
+            // A test's certificate is self-signed.
+            IgnoreHTTPSErrors = true,
         });
         var tab = new Tab(await context.NewPageAsync(), app.Address);
         await tab.Page.GotoAsync($"{app.Address}/ao#/{page}");
