@@ -28,6 +28,23 @@ public sealed class ErrorTests
         Verdict.Holds(Catalogue.SelectMany(line => ErrorCodes.Violations(line.Project, [line.Error])));
     }
 
+    // The catalogue is shown as it is, by ao, the API and the dashboard. A worker fills in its messages.
+    [Fact]
+    public void A_remedy_has_only_the_placeholders_that_are_filled_in()
+    {
+        Verdict.Holds(
+            from error in Errors
+            where ErrorCodes.Placeholder.IsMatch(error.Workaround)
+            select $"{error.Code}: name the command without its arguments.");
+        Verdict.Holds(
+            from file in Repository.Sources("src/ActorOrchestrator.DataMigration", "src/ActorOrchestrator.MySql")
+            from line in file.Lines
+            where !line.TrimStart().StartsWith("//", StringComparison.Ordinal)
+            from found in ErrorCodes.Placeholder.Matches(line)
+            where found.Value is not ("<task>" or "<source>")
+            select $"{file.Path}: nothing fills in {found.Value}. Name the value, or write it in capitals.");
+    }
+
     [Fact]
     public void No_number_is_used_twice()
     {

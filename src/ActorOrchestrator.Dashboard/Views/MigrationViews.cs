@@ -20,7 +20,7 @@ internal static class MigrationViews
     /// <param name="before">The look before, for the times of locks' steps; null for none.</param>
     public static MigrationLook Of(MigrationPicture picture, MigrationLook? before)
     {
-        ImmutableArray<TaskView> tasks = [.. picture.Tasks.Select(WithNames)];
+        ImmutableArray<TaskView> tasks = picture.Tasks;
         return new MigrationLook(
             picture, [.. picture.Sources.Select(Of)], [.. tasks.Select(Of)], LockViews.Of(picture, before?.Locks),
             TaskAlerts.ReportOf(picture, tasks));
@@ -37,11 +37,8 @@ internal static class MigrationViews
         one.Id, one.Kind, one.State, one.Step, one.Resources, one.Started, one.Ended, one.Notes, Some(one.Code),
         Some(one.Result));
 
-    public static JournalEntry Of(JournalView entry)
-    {
-        string cause = entry.Subject.Split(':', 2) is ["task", var task] ? WithTask(entry.Cause, task) : entry.Cause;
-        return new(entry.Id, entry.At, entry.Term, entry.Subject, cause, entry.Explain);
-    }
+    public static JournalEntry Of(JournalView entry) =>
+        new(entry.Id, entry.At, entry.Term, entry.Subject, entry.Cause, entry.Explain);
 
     public static ChangefeedInfo Of(FeedView feed) => new(
         feed.Name, feed.State, feed.Since, feed.Code, feed.Reason, feed.NextTry, feed.Capture, feed.Delay, feed.Changes,
@@ -80,25 +77,6 @@ internal static class MigrationViews
         CanPause = task.Subtasks.Any(one => one.Stage is Stage.Running || one.Health is HealthState.NoWorker),
         CanResume = task.Subtasks.Any(one => one is { Stage: Stage.Paused, Health: not HealthState.NoWorker }),
     };
-
-    // A worker's errors are written without knowing their task, so their remedies have placeholders.
-    private static TaskView WithNames(TaskView task) => task with
-    {
-        Subtasks =
-        [
-            .. task.Subtasks.Select(one => one with
-            {
-                Reason = WithNames(one.Reason, one.Config),
-                Warnings = [.. one.Warnings.Select(warning => WithNames(warning, one.Config))],
-            }),
-        ],
-    };
-
-    private static string WithNames(string text, SubtaskConfig subtask) =>
-        WithTask(text, subtask.Task).Replace("<source>", ShellWord.Of(subtask.Source), StringComparison.Ordinal);
-
-    private static string WithTask(string text, string task) =>
-        text.Replace("<task>", ShellWord.Of(task), StringComparison.Ordinal);
 
     private static VerifyInfo Of(VerifyResult result) => new(
         result.Verdict, DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt), result.Rows, result.Tables,

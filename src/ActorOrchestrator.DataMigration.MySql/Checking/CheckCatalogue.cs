@@ -139,7 +139,7 @@ internal static class CheckCatalogue
             "AO-CHK-4833",
             "An update adds tables.",
             "They are copied between servers, unless the target has their rows or the task is incremental.",
-            "If ao dm status says that the target lacks their earlier rows, run ao task copy <task> <table>."),
+            "If ao dm status says that the target lacks their earlier rows, run ao task copy."),
         new(
             "AO-CHK-4834",
             "A table that exists in the target does not fit its source.",
@@ -150,7 +150,7 @@ internal static class CheckCatalogue
             "A table cannot be copied again.",
             "Other tasks write to it, or several sources without a shard-mode, or its task has finished or is not "
             + "between database servers.",
-            "Run ao task verify <task> --repair, or give the table a task of its own."),
+            "Run ao task verify --repair, or give the table a task of its own."),
         new(
             "AO-CHK-4840",
             "Source and target cannot be compared.",

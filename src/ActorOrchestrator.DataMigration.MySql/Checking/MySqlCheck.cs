@@ -87,7 +87,7 @@ public sealed class MySqlCheck
         }
         catch (RunnerException failure)
         {
-            report.Error(failure.Code, "", failure.Reason);
+            report.Error(failure.Code, "", Remedy.WithNames(failure.Reason, task.Name));
         }
         catch (RouteException conflict)
         {

@@ -55,7 +55,7 @@ internal sealed partial class PrivilegedConnections(SourceServer server, string 
                 sentences.AddRange(definer.Select(one =>
                     $"The event {one} can write to {name} through read_only, because its definer {definer.Key} can. "
                     + $"Give it a definer without {string.Join(" and ", server.ReadOnlyOverrides)} that the target "
-                    + $"has too: ALTER DEFINER = <account> EVENT {one} ENABLE; Do not disable an event that is to run "
+                    + $"has too: ALTER DEFINER = ACCOUNT EVENT {one} ENABLE; Do not disable an event that is to run "
                     + "in the target."));
             }
             else if (isPrivileged is null)

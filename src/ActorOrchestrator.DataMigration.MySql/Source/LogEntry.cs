@@ -98,7 +98,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
     public static RunnerException Diverged(SourceScope scope, LogPosition position, string why) => new(
         "AO-SRC-4611",
         $"{scope.Server.Address} cannot continue at {position with { Note = "" }}: {why}. Point the source at a server "
-        + $"that has the original binlog with ao source update <file>, or {scope.StartOver}");
+        + $"that has the original binlog with ao source update FILE, or {scope.StartOver}");
 
     private static async Task<LogPosition> FirstAtAsync(
         SqlSession session, BinlogCheckpoint place, CancellationToken stop) =>
@@ -145,5 +145,5 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
     private RunnerException WrongMeta(string problem) => new(
         "AO-SRC-4610",
         $"In meta of source {scope.Config.Source}, {problem}. Correct the task's file, run ao task stop "
-        + $"{ShellWord.Of(scope.Config.Task)}, then ao task start <file>.");
+        + $"{ShellWord.Of(scope.Config.Task)}, then ao task start FILE.");
 }

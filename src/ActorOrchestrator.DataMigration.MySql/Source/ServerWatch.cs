@@ -148,7 +148,7 @@ internal sealed class ServerWatch : IAsyncDisposable
 
         if (Source.Find(SourceProblem.ReplicaDoesNotLog) is { } unlogged)
         {
-            throw new RunnerException("AO-SRC-4603", $"{Tell(unlogged)} For the primary, run ao source update <file>, "
+            throw new RunnerException("AO-SRC-4603", $"{Tell(unlogged)} For the primary, run ao source update FILE, "
                 + $"then {_scope.Resume} This log lacks what was replicated so far; to stay on it, {_scope.StartOver}");
         }
 

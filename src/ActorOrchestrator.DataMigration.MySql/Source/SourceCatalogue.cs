@@ -14,18 +14,18 @@ internal static class SourceCatalogue
             "AO-SRC-4601",
             "The source server refused the login.",
             "The user or the password in the source's file is wrong.",
-            "Correct the file. Run `ao source update <file>`, then `ao task resume <task>`."),
+            "Correct the file. Run `ao source update`, then `ao task resume`."),
         new(
             "AO-SRC-4602",
             "The source account lacks a privilege.",
             "It needs SELECT on the migrated tables, REPLICATION SLAVE and REPLICATION CLIENT.",
-            "Run the GRANT statement from the message on the source server, and run `ao task resume <task>`."),
+            "Run the GRANT statement from the message on the source server, and run `ao task resume`."),
         new(
             "AO-SRC-4603",
             "The source server does not log what the task needs.",
             "Its binlog is off or not in ROW format, it lacks the GTIDs that enable-gtid requires, or it is a replica "
             + "without log_slave_updates.",
-            "Change the setting that the message names, and run `ao task resume <task>`."),
+            "Change the setting that the message names, and run `ao task resume`."),
         new(
             "AO-SRC-4604",
             "The binlog that the task needs was purged.",
@@ -35,7 +35,7 @@ internal static class SourceCatalogue
             "AO-SRC-4605",
             "The source server refused a query.",
             "The message includes the server's error.",
-            "Fix the cause on the source, and run `ao task resume <task>`."),
+            "Fix the cause on the source, and run `ao task resume`."),
         new(
             "AO-SRC-4610",
             "A task's meta is not a valid binlog position.",
@@ -56,7 +56,7 @@ internal static class SourceCatalogue
             "AO-SRC-4613",
             "The columns of logged rows do not match their table.",
             "A DDL was skipped, filtered out, or run with sql_log_bin = 0.",
-            "Alter the target's table. Run `ao dm schema set`, then `ao task resume <task>`."),
+            "Alter the target's table. Run `ao dm schema set`, then `ao task resume`."),
         new(
             "AO-SRC-4614",
             "A value cannot be migrated exactly.",
@@ -86,7 +86,7 @@ internal static class SourceCatalogue
             "AO-SRC-4630",
             "The full copy did not get the lock that it needs.",
             "The account lacks the privilege to lock, or a long statement or transaction is blocking it.",
-            "Grant RELOAD or LOCK TABLES, or wait for the statement. Then run `ao task resume <task>`."),
+            "Grant RELOAD or LOCK TABLES, or wait for the statement. Then run `ao task resume`."),
         new(
             "AO-SRC-4631",
             "The full copy needs a new snapshot.",
@@ -96,11 +96,11 @@ internal static class SourceCatalogue
             "AO-SRC-4632",
             "The worker cannot store the full copy.",
             "Its disk is full or failing, or its folder is not writable.",
-            "Free space or fix the permissions, and run `ao task resume <task>`."),
+            "Free space or fix the permissions, and run `ao task resume`."),
         new(
             "AO-SRC-4633",
             "The full copy on the worker cannot be read.",
             "Its files are damaged, or a newer version wrote them.",
-            "Check the disk, delete the folder that the message names, and run `ao task resume <task>`."),
+            "Check the disk, delete the folder that the message names, and run `ao task resume`."),
     ];
 }

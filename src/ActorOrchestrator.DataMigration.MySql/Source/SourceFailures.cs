@@ -86,12 +86,12 @@ internal static class SourceFailures
 
     private static RunnerException OfTls(SourceScope scope, BinlogException refusal) => new(
         "AO-SRC-4601",
-        $"{Connections.Explain(scope.Server, refusal)} Pause the source's tasks, run ao source update <file>, then "
+        $"{Connections.Explain(scope.Server, refusal)} Pause the source's tasks, run ao source update FILE, then "
         + scope.Resume,
         cause: refusal);
 
     private static RunnerException Login(SourceScope scope, string sentence, Exception cause) =>
-        new("AO-SRC-4601", $"{sentence} Run ao source update <file>, then {scope.Resume}", cause: cause);
+        new("AO-SRC-4601", $"{sentence} Run ao source update FILE, then {scope.Resume}", cause: cause);
 
     private static bool IsPassing(MySqlException failure) => failure.IsTransient
         || failure.Number is <= 0 or ConnectionKilled

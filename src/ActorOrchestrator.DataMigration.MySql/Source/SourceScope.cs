@@ -58,14 +58,14 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     public bool FollowsLog => Config.Mode is TaskMode.All or TaskMode.Incremental;
 
     public DatabaseServer Server => Config.From.Server ?? throw new RunnerException(
-        "AO-SRC-4600", $"Source {Config.Source} names no server. Set from.host, and run ao source update <file>.");
+        "AO-SRC-4600", $"Source {Config.Source} names no server. Set from.host, and run ao source update FILE.");
 
     /// <summary>The last words of an error that a repair heals.</summary>
     public string Resume => $"run ao task resume {ShellWord.Of(Config.Task)}.";
 
     /// <summary>The last words of an error that only a new copy heals.</summary>
     public string StartOver => $"make a new full copy: run ao task stop {ShellWord.Of(Config.Task)}, drop the task's "
-        + "tables in the target, and run ao task start <file> --remove-meta.";
+        + "tables in the target, and run ao task start FILE --remove-meta.";
 
     /// <summary>The task and the source as arguments of a command.</summary>
     public string Arguments => $"{ShellWord.Of(Config.Task)} -s {ShellWord.Of(Config.Source)}";

@@ -38,7 +38,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
             string line = new TaskGaps(scope.Config).LineWith([(table, TaskGaps.Cascades)]);
             throw new RunnerException(
                 "AO-SRC-4617",
-                $"{loss} To accept the loss, write {line} in the task file. Pause the task, run ao task update <file>, "
+                $"{loss} To accept the loss, write {line} in the task file. Pause the task, run ao task update FILE, "
                 + $"then {scope.Resume}");
         }
     }

@@ -56,7 +56,7 @@ internal static class ServerErrors
         string fix = failure.IsTlsRefusal ? "Change target-database" : "Correct the account, or target-database";
         return isTransient
             ? new("AO-TGT-4701", why, isPassing: true, failure)
-            : new("AO-TGT-4702", $"{why} {fix} with ao task update <file>, {Resume}", cause: failure);
+            : new("AO-TGT-4702", $"{why} {fix} with ao task update FILE, {Resume}", cause: failure);
     }
 
     public static RunnerException TooLarge(string subject, long bytes, ServerTraits server) => new(
@@ -74,7 +74,7 @@ internal static class ServerErrors
             Trouble.Unreachable => ("AO-TGT-4701", $"{target} has stopped answering: {said}. Retrying from the "
                 + "checkpoint. If this persists, check that the server runs and has disk space.", true),
             Trouble.Denied => ("AO-TGT-4703", $"{target} denies a privilege: {said}. Run GRANT SELECT, INSERT, "
-                + "UPDATE, DELETE, CREATE, ALTER, DROP, INDEX, REFERENCES ON <schema>.* TO "
+                + "UPDATE, DELETE, CREATE, ALTER, DROP, INDEX, REFERENCES ON SCHEMA_NAME.* TO "
                 + $"{Quoted.Text(server.User)} there, {Resume}", false),
             Trouble.Full => ("AO-TGT-4704", $"{target} is out of disk space: {said}. Free or add space there; the "
                 + "task then continues by itself.", true),

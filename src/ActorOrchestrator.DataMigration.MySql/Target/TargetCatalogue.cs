@@ -14,12 +14,12 @@ internal static class TargetCatalogue
             "AO-TGT-4702",
             "The target refuses the login.",
             "The user, the password or a session variable in target-database is wrong.",
-            "Correct the account, or the file with ao task update, then run ao task resume <task>."),
+            "Correct the account, or the file with ao task update, then run ao task resume."),
         new(
             "AO-TGT-4703",
             "The target denies a privilege.",
             "The account may not change a migrated schema or the meta schema.",
-            "Run the GRANT statement from the message on the target, then ao task resume <task>."),
+            "Run the GRANT statement from the message on the target, then ao task resume."),
         new(
             "AO-TGT-4704",
             "The target is out of disk space.",
@@ -39,7 +39,7 @@ internal static class TargetCatalogue
             "AO-TGT-4707",
             "The target answered with an unexpected error.",
             "The message quotes the server.",
-            "Remove the cause, then run ao task resume <task>."),
+            "Remove the cause, then run ao task resume."),
         new(
             "AO-TGT-4708",
             "The meta tables on the target cannot be used.",
@@ -54,23 +54,23 @@ internal static class TargetCatalogue
             "AO-TGT-4710",
             "A row has a duplicate key on the target.",
             "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",
-            "Change the key or its collation on the target, or run ao task verify <task> --repair for a wrong row. "
+            "Change the key or its collation on the target, or run ao task verify --repair for a wrong row. "
                 + "Exclude a table that is the same on all shards on all sources but one."),
         new(
             "AO-TGT-4711",
             "A row does not fit its table on the target.",
             "A column is missing or too narrow, or a constraint or trigger refuses the row.",
-            "Alter the table on the target, then run ao task resume <task>."),
+            "Alter the table on the target, then run ao task resume."),
         new(
             "AO-TGT-4712",
             "A statement is larger than the target allows.",
             "One row needs more than max_allowed_packet.",
-            "Raise max_allowed_packet on the target, then run ao task resume <task>."),
+            "Raise max_allowed_packet on the target, then run ao task resume."),
         new(
             "AO-TGT-4713",
             "A table on the target is missing, or is not transactional.",
             "It was dropped there, or is a view, or uses an engine such as MyISAM.",
-            "Create it, or run ALTER TABLE <table> ENGINE=InnoDB, then ao task resume <task>."),
+            "Create it, or alter it to ENGINE=InnoDB, then run ao task resume."),
         new(
             "AO-TGT-4714",
             "A change matches several rows on the target.",
@@ -80,13 +80,13 @@ internal static class TargetCatalogue
             "AO-TGT-4716",
             "A foreign key of the target refuses a change.",
             "The target has an extra child row, lacks a parent row, or has foreign keys disabled.",
-            "Run ao task verify <task> --repair. Or drop the key until the cutover, and run ao task resume <task>."),
+            "Run ao task verify --repair. Or drop the key until the cutover, and run ao task resume."),
         new(
             "AO-TGT-4720",
             "The target refuses a DDL.",
             "Its rows do not fit the change, or the server lacks a feature of the source.",
             "If the rows do not fit, copy the table again with ao task copy. Otherwise make the change by hand and "
-            + "resume, or run ao dm statement replace <task> -s <source>."),
+            + "resume, or run ao dm statement replace."),
         new(
             "AO-TGT-4721",
             "The target lacks a collation.",
@@ -96,6 +96,6 @@ internal static class TargetCatalogue
             "AO-TGT-4730",
             "A row or a transaction is larger than TiDB allows.",
             "TiDB limits the size of each row, and the size and the memory of each transaction.",
-            "Raise the limit that the message names, then run ao task resume <task>."),
+            "Raise the limit that the message names, then run ao task resume."),
     ];
 }

@@ -84,7 +84,7 @@ internal sealed class ConnectedTask : IAsyncDisposable
         }
         catch (RunnerException failure)
         {
-            throw new MigrationException(failure.Code, failure.Reason, cause: failure);
+            throw new MigrationException(failure.Code, Remedy.WithNames(failure.Reason, name), cause: failure);
         }
     }
 

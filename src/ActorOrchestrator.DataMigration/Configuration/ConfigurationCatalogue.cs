@@ -59,7 +59,7 @@ internal static class ConfigurationCatalogue
             "AO-CFG-4111",
             "A task needs a source that is not configured.",
             "Sources must be added before tasks.",
-            "Run `ao dm source add <file>`."),
+            "Run `ao dm source add`."),
         new(
             "AO-CFG-4112",
             "Strict mode needs optimistic mode.",
@@ -110,7 +110,7 @@ internal static class ConfigurationCatalogue
             "AO-CFG-4126",
             "A MySQL or MariaDB source has no login.",
             "It was added by a release that could not connect, or by a program that did not set From.Server.",
-            "Run `ao dm source update <file>`."),
+            "Run `ao dm source update`."),
         new(
             "AO-CFG-4128",
             "A source has invalid purge settings.",

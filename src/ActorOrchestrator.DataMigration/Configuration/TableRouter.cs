@@ -36,7 +36,7 @@ internal sealed class TableRouter
             ? targets.Length is 0 ? null : targets[0]
             : throw new RouteException(
                 $"{table} would go to {targets[0]} and to {targets[1]}. Change the patterns of the routes so that only "
-                + "one of them matches it, and run `ao dm task update <file>`.");
+                + "one of them matches it, and run `ao dm task update FILE`.");
     }
 
     private TableName? Find(TableName table) =>

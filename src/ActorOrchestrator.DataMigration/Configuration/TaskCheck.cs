@@ -21,13 +21,13 @@ internal static class TaskCheck
             {
                 findings.Add(
                     path, "AO-CFG-4111", $"is \"{instance.SourceId}\", which is not configured.",
-                    "Run `ao dm source add <file>`, or `ao dm source list` to see all.");
+                    "Run `ao dm source add FILE`, or `ao dm source list` to see all.");
             }
             else if (Flavors.IsServer(source.Flavor) && source.From.Server is null)
             {
                 findings.Add(
                     path, "AO-CFG-4126", $"is \"{instance.SourceId}\", which was stored without a login.",
-                    "Run `ao dm source update <file>`.");
+                    "Run `ao dm source update FILE`.");
             }
             else if (source.From.Server is not null)
             {

@@ -51,7 +51,7 @@ internal sealed class TaskGaps(SubtaskConfig config)
         string line = LineWith(tables.Select(name => (name, kind)));
         return new RunnerException(
             Code,
-            $"{problem} To accept that, write {line} in the task file, and run ao task update <file> and ao task "
+            $"{problem} To accept that, write {line} in the task file, and run ao task update FILE and ao task "
             + "resume <task>.")
         {
             Differing = differing,

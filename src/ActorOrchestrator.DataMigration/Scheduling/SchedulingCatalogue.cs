@@ -215,7 +215,7 @@ internal static class SchedulingCatalogue
             "AO-SCH-4046",
             "The subtask is not paused.",
             "A schema applies from a specific log position, and a running subtask's position keeps moving.",
-            "Pause it: `ao dm task pause <task> -s <source>`. Set the schema, and resume it."),
+            "Pause the task on that source, set the schema, and resume it."),
         new(
             "AO-SCH-4047",
             "The statement is not the schema of the table.",

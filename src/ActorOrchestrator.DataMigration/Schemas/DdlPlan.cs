@@ -193,7 +193,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
                     DdlStep.UnloggedValuesCode,
                     $"The statement at {step.Position} adds the column {Quoted.Write(there.Spelled)}, which "
                     + $"{step.Target} already has. The rows of this shard would keep the values that its default has "
-                    + "given them. For the source's values, copy the table again: ao task copy <task> <table>. "
+                    + $"given them. For the source's values, copy the table again: {Remedy.Copy(step.Target)}. "
                     + DdlStep.HowToKeepValues)
                 {
                     Statement = step.Position,
@@ -214,7 +214,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         + "gave its rows there are not in the binlog, and the target would compute different ones. To accept that, run "
         + $"on the target: ALTER TABLE {step.Target} ADD COLUMN "
         + $"{TableText.Of(dialect.Of(column), Charset.None)}{(column.IsAutoIncrement ? " UNIQUE" : "")}; then run ao "
-        + "dm task resume <task>. For the source's values, copy the table again: ao task copy <task> <table>.")
+        + $"dm task resume <task>. For the source's values, copy the table again: {Remedy.Copy(step.Target)}.")
     {
         Statement = step.Position,
     };

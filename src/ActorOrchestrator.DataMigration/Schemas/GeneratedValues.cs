@@ -17,7 +17,7 @@ internal static class GeneratedValues
                     $"The statement at {step.Position} gives new values to the rows of {step.Target} where "
                     + $"{condition}. The source's values are not in the binlog, and the target would compute different "
                     + "ones. Update those rows in the target and run ao task resume <task>, or copy the table again: "
-                    + "ao task copy <task> <table>.")
+                    + $"{Remedy.Copy(step.Target)}.")
                 {
                     Statement = step.Position,
                 };

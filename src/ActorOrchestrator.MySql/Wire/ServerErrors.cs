@@ -53,7 +53,7 @@ internal static class ServerErrors
     {
         BinlogErrorKind.AccessDenied => "Access denied. Check the user, the password and the account's TLS rules.",
         BinlogErrorKind.MissingPrivilege =>
-            "The user may not read the binary log. Run: GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO <user>;",
+            "The user may not read the binary log. Run: GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO USER;",
         BinlogErrorKind.LoginUnsupported => $"The account's login method cannot be used. {Login.SupportedMethods}",
         BinlogErrorKind.TlsFailed => "The server requires TLS. Turn it on for this connection.",
         BinlogErrorKind.ServerIdTaken => "Another replica uses this server id. Give each one an id of its own.",

@@ -108,6 +108,10 @@ internal static partial class ErrorCodes
             && int.Parse(digits, CultureInfo.InvariantCulture) is { } number
             && number >= range.First && number <= range.Last);
 
+    /// <summary>An argument in angle brackets, in a command of a message.</summary>
+    [GeneratedRegex(@"(?<=[ .""])<[a-z]+>", RegexOptions.ExplicitCapture, 1000)]
+    public static partial Regex Placeholder { get; }
+
     [GeneratedRegex("AO-[A-Z]{3}-[0-9]{4}", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Code { get; }
 }

@@ -70,6 +70,7 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
         JsonNode move = Assert.Single((await App.GetAsync("rebalance")).AsArray())!;
         await App.PostAsync($"rebalance?move={move["source"]}={move["to"]}");
         await SettledAsync("bound 1", "n1");
+        Assert.Single((await App.GetAsync("journal?search=1 source will move")).AsArray());
 
         await App.PostAsync("workers/n3/cordon");
         Assert.Equal(

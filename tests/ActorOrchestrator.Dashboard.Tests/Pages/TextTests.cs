@@ -62,6 +62,11 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
         await Expect(tab.Rows("Subtasks of orders").First).ToContainTextAsync("westfailed");
         await tab.ShowsAsync("<img src=z>", "AO-WRK-4212", "ao dm task resume orders");
         await Expect(tab.Main).Not.ToContainTextAsync("<task>");
+
+        // ao and the library read the worker's report, so the name must be in there.
+        string stored = string.Concat((await cluster.Store.Etcd.Kv.GetAsync(KeyRange.Prefix("/dm/default/"))).Kvs
+            .Select(key => key.Value.ToStringUtf8()));
+        Assert.Contains("ao dm task resume orders", stored, StringComparison.Ordinal);
         await tab.GoAsync("overview");
 
         await tab.ShowsAsync("task orders: On west", "<img src=z>", "action required");

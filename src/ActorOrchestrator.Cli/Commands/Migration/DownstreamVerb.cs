@@ -43,7 +43,7 @@ internal abstract class DownstreamVerb : MigrationVerb
         }
         catch (RunnerException failed)
         {
-            throw new CliException(Refusal.Of(failed.Code, failed.Reason, []));
+            throw new CliException(Refusal.Of(failed.Code, Remedy.WithNames(failed.Reason, task.Name), []));
         }
     }
 }

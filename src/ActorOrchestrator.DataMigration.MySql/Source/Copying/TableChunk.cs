@@ -52,7 +52,7 @@ internal sealed class TableChunk(PlannedTable table, string[] range, bool isLast
                 "AO-SRC-4605",
                 $"{table.Name} cannot be read with the task's where: "
                 + $"{((BinlogException)wrong.InnerException!).ServerText}. "
-                + $"Correct it, pause the task, run ao task update <file>, then {scope.Resume}",
+                + $"Correct it, pause the task, run ao task update FILE, then {scope.Resume}",
                 cause: wrong);
         }
         catch (RunnerException changed) when (MeansDdl(ReaderSession.ErrorOf(changed)))

@@ -56,7 +56,7 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
             ? throw new RunnerException(
                 "AO-SRC-4613",
                 $"The rows of {table} at {cursor.Position} {difference}. A DDL was skipped or not logged. Copy "
-                + "the table again with ao task copy <task> <table>. Or alter the "
+                + $"the table again with {Remedy.Copy(table)}. Or alter the "
                 + $"target's table, give the source's definition with ao dm schema set, and {scope.Resume}")
             {
                 Redefined = table,

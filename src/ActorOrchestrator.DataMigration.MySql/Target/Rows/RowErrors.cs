@@ -45,7 +45,7 @@ internal static class RowErrors
                 $"{Subject(row)} is refused by a foreign key of the target: {ServerErrors.Quote(said)}. If rows were "
                 + $"changed on the target, run {Repair}. If a filter has left them there, delete them or drop that key "
                 + $"until the cutover, {Resume}"
-                + " If its parent is being copied, copy this table too with ao task copy <task> <table>.",
+                + $" If its parent is being copied, copy this table too with {Remedy.Copy(row.Kind.Target)}.",
                 cause: failure);
         }
 
@@ -74,23 +74,23 @@ internal static class RowErrors
         MissingCode,
         $"{Subject(row)} is to be {(row.Kind.Names.IsEmpty ? "deleted" : "changed")}, but it is not in "
         + $"{row.Kind.Target} on the target. Run {Repair}, which repairs the rows that differ and resumes the task. "
-        + "Or copy the whole table again with ao task copy <task> <table>.");
+        + $"Or copy the whole table again with {Remedy.Copy(row.Kind.Target)}.");
 
     public static RunnerException NoCascade(BatchRow row, string reason) => new(
         "AO-TGT-4716",
         $"{Subject(row)} changes child rows, but the target does not cascade foreign keys: {reason}. Enable them "
-        + "there, and copy the parent and its child tables again with ao task copy <task> <table>.");
+        + $"there, and copy the parent and its child tables again with {Remedy.Copy(row.Kind.Target)}.");
 
     public static RunnerException Ambiguous(BatchRow row) => new(
         "AO-TGT-4714",
         $"{Subject(row)} matches several rows in {row.Kind.Target} by "
         + $"{string.Join(", ", row.Kind.KeyNames.Select(Quoted.Write))}, and the binlog has no other old values. Set "
-        + "binlog_row_image = FULL upstream, and copy the table again with ao task copy <task> <table>.");
+        + $"binlog_row_image = FULL upstream, and copy the table again with {Remedy.Copy(row.Kind.Target)}.");
 
     public static RunnerException NoTable(Exception cause) => new(
         "AO-TGT-4713",
         $"A migrated table does not exist on the target: {Said(cause)}. Copy it again with "
-        + $"ao task copy <task> <table>, or restore it, {Resume}",
+        + $"ao task copy <task> TABLE, or restore it, {Resume}",
         cause: cause);
 
     public static RunnerException NoTransactions(TableName table) => new(

@@ -19,7 +19,9 @@ internal static class SchemaCommands
             || tick.Snapshot.Get(tick.Keys.SubtaskStages, subtask)
                 is not Lookup<StageRecord>.Found { Value.Expect: Stage.Paused })
         {
-            return new Ruling.Refuse("AO-SCH-4046", $"Task \"{task}\" is not paused on {source}.");
+            return new Ruling.Refuse(
+                "AO-SCH-4046", $"Task \"{task}\" is not paused on {source}. "
+                + $"Run `ao dm task pause {ShellWord.Of(task)} -s {ShellWord.Of(source)}`.");
         }
 
         if (sync && config.ShardMode is not ShardMode.Optimistic)

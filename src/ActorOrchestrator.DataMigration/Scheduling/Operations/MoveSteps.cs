@@ -46,7 +46,7 @@ internal sealed class MoveSteps(MasterTick tick, SchedulerView view, PlacementBo
         var record = new OperationRecord(command, "", tick.Now.ToUnixTimeMilliseconds()) { Memory = command.Moves };
         return new Ruling.Accept(tick.Journaled(
             group.Mutate(tick.Keys.Operations, id, _ => Patch.Set(record)), "rebalance:",
-            $"{command.Moves.Length} sources will move on request."))
+            $"{ListText.CountOf(command.Moves.Length, "source")} will move on request."))
         {
             Operation = id,
         };

@@ -30,12 +30,12 @@ internal static class OptimismCatalogue
             "AO-DDL-5106",
             "There is nothing to unlock.",
             "The table is not waiting for a decision.",
-            "Check `ao dm lock list`: only tables in stage detected, skip-and-wait-for-redirect or error are waiting."),
+            "Check `ao dm lock list`: only a table that has a conflict, or waits for other tables, can be unlocked."),
         new(
             "AO-DDL-5107",
             "An unlock has to name exactly one table.",
             "Each table is unlocked separately, since its rows may not fit.",
-            "Specify -s <source> -t <schema>.<table>."),
+            "Specify -s SOURCE -t SCHEMA.TABLE."),
         new(
             "AO-DDL-5108",
             "A DDL conflicts with another shard, in strict mode.",

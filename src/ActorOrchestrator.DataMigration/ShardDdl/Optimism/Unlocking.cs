@@ -30,7 +30,7 @@ internal static class Unlocking
         {
             return new Ruling.Refuse(
                 "AO-DDL-5107", $"An unlock applies to exactly one table, but {Asked(unlock)} names "
-                + $"{Choose(unlock, reading).Length} waiting in {id}. Specify -s <source> -t <schema>.<table>.")
+                + $"{Choose(unlock, reading).Length} waiting in {id}. Specify -s SOURCE -t SCHEMA.TABLE.")
             {
                 Details = [.. Waiting(reading).Select(waiting => waiting.Name)],
             };
@@ -41,7 +41,7 @@ internal static class Unlocking
         {
             return new Ruling.Refuse(
                 "AO-DDL-5106", $"{table.Name} is not waiting for a decision: its stage is {StageOf(reading, table)}. "
-                + "An unlock is for detected, skip-and-wait-for-redirect and error.");
+                + "Only a table that has a conflict, or waits for other tables, can be unlocked.");
         }
 
         OptimistLock unlocked = reading.Lock.Unlock(table, change, unlock.Execute);

@@ -99,7 +99,7 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
                 [name],
                 TaskGaps.UnloggedChanges,
                 $"{difference} It was changed without logging, so its rows may differ in the target. For the source's "
-                + "rows, run ao task copy <task> <table>.",
+                + $"rows, run {Remedy.Copy(name)}.",
                 differing: name);
         }
     }

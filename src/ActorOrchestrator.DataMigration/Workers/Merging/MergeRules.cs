@@ -132,7 +132,7 @@ internal sealed class MergeRules(SubtaskConfig config, KeyRules keys, ParkedTabl
         return new RunnerException(
             "AO-WRK-4240",
             $"{remains.Cause}, and {remains.Target} in the target still has its rows. {delete}To keep such rows, write "
-            + "follow-shards: false in the task file, and run ao task update <file> and ao task resume <task>.")
+            + "follow-shards: false in the task file, and run ao task update FILE and ao task resume <task>.")
         {
             Statement = statement,
         };

@@ -15,9 +15,10 @@ internal static class MergeWarnings
         ILookup<bool, Remains> isKept = state.Remains.Values
             .Where(remains => remains is not { Fate: RemainsFate.Kept, IsEmpty: true })
             .ToLookup(remains => remains.Fate is RemainsFate.Kept);
-        string copy = $"ao task copy {ShellWord.Of(config.Task)} <table>";
         if (config.Settings.FollowShards is false && isKept[true].Any())
         {
+            IEnumerable<string> tables = isKept[true].Take(MaxNamed).Select(remains => ShellWord.Of(remains.Target));
+            string copy = $"ao task copy {ShellWord.Of(config.Task)} {string.Join(' ', tables)}";
             string advice = config.HasMembership ? $" To delete them, run {copy}." : "";
             yield return "With follow-shards: false, the target keeps rows that their shards no longer have: "
                 + $"{List(isKept[true])}.{advice}";

@@ -39,7 +39,7 @@ internal sealed class SubtaskReport
             FailsSince = _failsSince?.ToUnixTimeMilliseconds() ?? 0,
             RetriesAt = refusal is null ? _retriesAt?.ToUnixTimeMilliseconds() ?? 0 : 0,
             Code = code,
-            Error = error is "" ? runner.Hindrance : error,
+            Error = Remedy.WithNames(error is "" ? runner.Hindrance : error, id.Task, id.Source),
             Statement = status.Statement is "" && runner.Ddl is { Operation: 0 } held
                 ? held.Position
                 : status.Statement,
@@ -50,7 +50,7 @@ internal sealed class SubtaskReport
             BytesKnown = runner.BytesKnown,
             LastEventAt = runner.LastEventAt,
             Figures = runner.Figures,
-            Warnings = runner.Warnings,
+            Warnings = [.. runner.Warnings.Select(warning => Remedy.WithNames(warning, id.Task, id.Source))],
             WaitsFor = waitsFor,
             WaitsSince = (waitsFor is "" ? _hinderedSince : _waitsSince)?.ToUnixTimeMilliseconds() ?? 0,
             Parked = [.. runner.Parked.Select(parked => $"{parked.Key} {parked.Value}")],

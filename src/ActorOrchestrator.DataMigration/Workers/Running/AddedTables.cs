@@ -50,18 +50,18 @@ internal static class AddedTables
     }
 
     /// <summary>What becomes of tables that a task is given later, or that get another route.</summary>
-    public static string Advice(SubtaskConfig config)
+    public static string Advice(SubtaskConfig config, TableName? example = null)
     {
         const string Subject = "Tables that are added to a task later, or whose route changes, are";
-        string task = ShellWord.Of(config.Task);
+        string table = example is { } name ? ShellWord.Of(name) : "TABLE";
+        string copy = $"ao task copy {ShellWord.Of(config.Task)} {table}";
         return config switch
         {
             { IsBetweenServers: false } => $"{Subject} not copied; only their changes are applied. To copy them, give "
                 + "them a task of their own, or start this one with --remove-meta.",
             { Mode: TaskMode.Incremental } =>
-                $"{Subject} not copied in task-mode: incremental. To copy one, run ao task copy {task} <table>.",
-            _ => $"{Subject} copied unless the target has rows of them. To empty and copy one, run ao task copy "
-                + $"{task} <table>.",
+                $"{Subject} not copied in task-mode: incremental. To copy one, run {copy}.",
+            _ => $"{Subject} copied unless the target has rows of them. To empty and copy one, run {copy}.",
         };
     }
 

@@ -11,6 +11,8 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// </remarks>
 internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
 {
+    private const int MaxTablesOfCommand = 20;
+
     private readonly TaskGaps _gaps = new(config);
     private ImmutableSortedDictionary<TableName, SyncTable>? _tables;
     private ImmutableSortedDictionary<TableName, SyncTable>? _acceptedTables;
@@ -39,7 +41,8 @@ internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
             return _gaps.Stop(
                 uncopied,
                 TaskGaps.EarlierRows,
-                $"The target lacks the earlier rows of {AddedTables.List(uncopied)}. {AddedTables.Advice(config)}");
+                $"The target lacks the earlier rows of {AddedTables.List(uncopied)}. "
+                + AddedTables.Advice(config, uncopied[0]));
         }
 
         return ConvertedOf(state).Select(shard => OfValues(shard.Key, shard.Value, others))
@@ -90,7 +93,8 @@ internal sealed class KnownGaps(SubtaskConfig config, MergeRules merges)
             tables,
             TaskGaps.Cascades,
             $"A foreign key with CASCADE or SET NULL changes rows of {AddedTables.List(tables)}, but the binlog has "
-            + "neither the key nor its changes. To get them, run ao task copy <task> <table>.");
+            + "neither the key nor its changes. To get them, run "
+            + $"{RecopyRequest.CommandFor(config, state, tables.Take(MaxTablesOfCommand))}.");
     }
 
     private RunnerException? OfDifferences(SyncState state, ImmutableArray<TableName> targets)

@@ -91,9 +91,10 @@ internal sealed class RecopyRequest(RunnerSetting setting, RunnerException failu
 
     private string WithCommand(TableName target)
     {
-        const string Pattern = "ao task copy <task> <table>";
+        // An error about a shard has the name of the shard, but the command copies the whole merged table.
+        string original = Remedy.Copy(failure.Redefined ?? failure.Differing ?? target);
         string command = MergeRules.CopyCommand(setting.Config, target);
-        string reason = failure.Reason.Replace(Pattern, command, StringComparison.Ordinal);
+        string reason = failure.Reason.Replace(original, command, StringComparison.Ordinal);
         return !setting.Config.HasMembership || reason.Contains(command, StringComparison.Ordinal)
             ? reason
             : $"{reason} Or copy the table again from all shards: {command}.";

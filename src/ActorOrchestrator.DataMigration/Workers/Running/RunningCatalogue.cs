@@ -10,7 +10,7 @@ internal static class RunningCatalogue
             "A table has to be emptied and copied again.",
             "The files of its copy are on another worker, its key has changed, or a merged table cannot follow a "
             + "statement. A new copy alone would leave rows in the target that the source no longer has.",
-            "Start that worker, or run ao task copy <task> <table> if the message offers it. Otherwise empty the "
+            "Start that worker, or run ao task copy if the message offers it. Otherwise empty the "
             + "task's tables in the target, and start the task again with --remove-meta."),
         new(
             "AO-WRK-4241",

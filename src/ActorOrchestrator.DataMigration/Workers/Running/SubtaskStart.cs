@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// <summary>Finds the state that a runner begins with, from the checkpoint and the full copy on this worker.</summary>
 internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource source, IServerTarget? target = null)
 {
-    private const string StartOver = "ao dm task stop <task>, then ao dm task start <file> --remove-meta.";
+    private const string StartOver = "ao dm task stop <task>, then ao dm task start FILE --remove-meta.";
 
     private readonly SubtaskConfig _config = setting.Config;
 

@@ -14,7 +14,7 @@ internal static class SyncCatalogue
             "AO-WRK-4212",
             "A line of the event log is malformed.",
             "It is not JSON, is not an event, or is truncated; the message names file, line and column.",
-            "Fix the line, and run ao dm task resume <task>."),
+            "Fix the line, and run ao dm task resume."),
         new(
             "AO-WRK-4214",
             "An event log file is missing, or shorter than before.",
@@ -24,19 +24,19 @@ internal static class SyncCatalogue
             "AO-WRK-4215",
             "The schema of a table is not known.",
             "Neither the checkpoint, nor the folder schema/, nor the log has its CREATE TABLE statement.",
-            "Pass the statement to ao dm schema set, or add it to schema/ of an event log, and run ao dm task resume "
-            + "<task>; or exclude the table."),
+            "Pass the statement to ao dm schema set, or add it to schema/ of an event log, and run ao dm task resume; "
+            + "or exclude the table."),
         new(
             "AO-WRK-4216",
             "A row does not fit the schema of its table.",
             "It has an unknown column, lacks one that is needed, or a value does not match its column's type.",
-            "Correct the schema with ao dm schema set, or the event log's line, and run ao dm task resume <task>."),
+            "Correct the schema with ao dm schema set, or the event log's line, and run ao dm task resume."),
         new(
             "AO-WRK-4217",
             "A statement is not supported here.",
             "It renames a table that is being migrated, drops one whose name differs only in case, or a file in "
             + "schema/ is not a CREATE TABLE.",
-            "Replace or skip it: ao dm statement replace|skip <task> -s <source>."),
+            "Replace or skip it: ao dm statement replace|skip."),
         new(
             "AO-WRK-4218",
             "A table has no key.",
@@ -64,33 +64,33 @@ internal static class SyncCatalogue
             "AO-WRK-4234",
             "A DDL conflicts with the target table.",
             "The table already has the column or index, with a different definition.",
-            "Change the target table, or replace the statement: ao dm statement replace <task> -s <source>."),
+            "Change the target table, or replace the statement: ao dm statement replace."),
         new(
             "AO-WRK-4235",
             "Existing rows in the target do not fit a changed column.",
             "A DDL changes a type or forbids NULL, and an existing value cannot be converted. A database refuses such "
             + "a statement, too.",
-            "Replace the statement with one that fits the row: ao dm statement replace <task> -s <source>."),
+            "Replace the statement with one that fits the row: ao dm statement replace."),
         new(
             "AO-WRK-4236",
             "An expression filter cannot be evaluated for a row.",
             "Its expression names a column that the table or the event does not have, or compares values that are not "
                 + "comparable.",
-            "Correct expression-filter in the task's file, and run ao task pause <task>, ao task update <file> and "
-            + "ao task resume <task>."),
+            "Correct expression-filter in the task's file, and run ao task pause, ao task update and "
+            + "ao task resume."),
         new(
             "AO-WRK-4237",
             "The row to change was not found.",
             "An event changes or deletes a row that is not in the target: it was never copied, it was deleted there, "
             + "or the event has the wrong key.",
-            "Between database servers, run ao task verify <task> --repair. Otherwise restore the row in the target or "
-            + "correct the event log, and run ao task resume <task>."),
+            "Between database servers, run ao task verify --repair. Otherwise restore the row in the target or "
+            + "correct the event log, and run ao task resume."),
         new(
             "AO-DDL-5008",
             "Shards of one target table have reached different DDLs.",
             "In pessimistic mode all shards have to make the same changes in the same order.",
             "When the shards have the same definition again, copy the merged table with ao task copy. Or replace or "
-            + "skip the statement that has stopped the task: ao dm statement replace|skip <task> -s <source>."),
+            + "skip the statement that has stopped the task: ao dm statement replace|skip."),
         new(
             "AO-DDL-5009",
             "A shard was created while other shards of its target table were waiting for a DDL.",
@@ -100,6 +100,6 @@ internal static class SyncCatalogue
             "AO-DDL-5011",
             "A statement is not allowed with sharding.",
             "It renames a table, or affects several tables at once.",
-            "Replace it with one statement per table: ao dm statement replace <task> -s <source>."),
+            "Replace it with one statement per table: ao dm statement replace."),
     ];
 }

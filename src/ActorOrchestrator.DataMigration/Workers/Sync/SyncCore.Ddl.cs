@@ -150,7 +150,7 @@ internal sealed partial class SyncCore
             : throw new RunnerException(
                 "AO-DDL-5150",
                 $"gh-ost or pt-online-schema-change replaces {cutOver.Real} at {ddl.Position}. Set online-ddl: true in "
-                + "the task's file, and run ao task pause <task>, ao task update <file> and ao task resume <task>.")
+                + "the task's file, and run ao task pause <task>, ao task update FILE and ao task resume <task>.")
             {
                 Statement = $"{ddl.Position}",
             };

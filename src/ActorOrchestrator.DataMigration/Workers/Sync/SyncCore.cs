@@ -136,7 +136,7 @@ internal sealed partial class SyncCore(
             throw new RunnerException(
                 "AO-DDL-5155",
                 $"A filter with action: Error forbids the change of a row in {row.Table} at {row.End}. Change the "
-                + "filter, and run ao task pause <task>, ao task update <file> and ao task resume <task>.");
+                + "filter, and run ao task pause <task>, ao task update FILE and ao task resume <task>.");
         }
 
         RowChange? change = isDumped

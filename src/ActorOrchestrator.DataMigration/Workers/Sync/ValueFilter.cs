@@ -34,7 +34,8 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
     private static RunnerException Unusable(string expression, RowKind kind, LogPosition at, string problem) => new(
         "AO-WRK-4236",
         $"The filter \"{expression}\" cannot be evaluated for the row of {kind.Origin.Table} at {at}: {problem}. "
-        + "Correct it in the task's file, and run ao task pause <task>, ao task update <file> and ao task resume <task>.");
+        + "Correct it in the task's file, and run ao task pause <task>, ao task update FILE and ao task resume "
+        + "<task>.");
 
     private sealed class Rule(ExpressionFilter filter, Matching matching)
     {

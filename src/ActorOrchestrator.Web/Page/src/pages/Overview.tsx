@@ -92,7 +92,7 @@ const Concerns = ({ concerns }: { concerns: Concern[] }) => (
             <a href={targetOf(one).link}>
               <Prose text={targetOf(one).title} />
             </a>
-            : <Prose text={one.text} /> <ErrorCode code={one.code} names={{ [one.area]: one.subject }} />{' '}
+            : <Prose text={one.text} /> <ErrorCode code={one.code} />{' '}
             {one.since && (
               <span class="muted nowrap">
                 for <Age of={one.since} />

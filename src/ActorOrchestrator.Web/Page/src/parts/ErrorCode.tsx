@@ -5,37 +5,31 @@ import { Facts, Loaded } from './Card'
 import { openDialog } from './Dialog'
 import { Prose } from './Prose'
 
-/** What the placeholders of a remedy, such as <task>, stand for here. */
-type Names = Record<string, string | undefined>
-
-const shellWord = (name: string) => (/^[\w.:/@+=-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`)
-
-const remedyOf = ({ workaround }: AoError, names: Names = {}) =>
-  workaround.replace(/<(task|source)>/g, (placeholder, what) => (names[what] ? shellWord(names[what]) : placeholder))
-
 /** The code of an error; it opens its cause and workaround. */
-export const ErrorCode = ({ code, names }: { code: string | null; names?: Names }) =>
+export const ErrorCode = ({ code }: { code: string | null }) =>
   code ? (
-    <button type="button" class="code" onClick={() => openDialog(code, <Explanation code={code} names={names} />)}>
+    <button type="button" class="code" onClick={() => openDialog(code, <Explanation code={code} />)}>
       {code}
     </button>
   ) : null
 
-const Explanation = ({ code, names }: { code: string; names?: Names }) => (
+const Explanation = ({ code }: { code: string }) => (
   <Loaded live={useOnce<AoError>(path`errors/${code}`)}>
     {(line) => (
-      <Facts of={{ Error: line.message, Cause: line.cause, 'What to do': <Prose text={remedyOf(line, names)} /> }} />
+      <Facts of={{ Error: line.message, Cause: line.cause, 'What to do': <Prose text={line.workaround} /> }} />
     )}
   </Loaded>
 )
 
 /** What to do about an error, if the catalogue knows and the message before it has not said so. */
-export function Workaround({ code, after, names }: { code: string; after: string; names?: Names }) {
-  const line = useOnce<AoError>(path`errors/${code}`).data
-  return line && !after.includes(remedyOf(line, names)) ? (
+export function Workaround({ code, after }: { code: string; after: string }) {
+  const remedy = useOnce<AoError>(path`errors/${code}`).data?.workaround
+
+  // Where the catalogue's sentence ends with a command, the message continues with its arguments.
+  return remedy && !after.includes(remedy.replace(/\.$/, '')) ? (
     <span class="muted">
       {' '}
-      <Prose text={remedyOf(line, names)} />
+      <Prose text={remedy} />
     </span>
   ) : null
 }
