@@ -64,11 +64,18 @@ internal sealed record InboxChange(
         JobClient client, InboxStatus inbox, InboxOrder order, string? key, long asOf, CancellationToken stop)
     {
         InboxReader reader = await InboxReader.OfAsync(client, inbox, stop);
-        return new InboxChange(inbox.Kind, inbox.Id, [await reader.IncludingAsync(key, stop)], order, key)
+        var change = new InboxChange(inbox.Kind, inbox.Id, [await reader.IncludingAsync(key, stop)], order, key)
         {
             AsOf = asOf,
             IsForEntities = reader.IsForEntities,
         };
+        if (change is { IsForEntities: false, Order: InboxOrder.Discard, Entry.State: InboxEntryState.Reminder })
+        {
+            // The preview must not promise what the command would refuse.
+            InboxRepairClient.RequireCancellableReminders(JobAddress.Of(inbox.Kind, inbox.Id));
+        }
+
+        return change;
     }
 
     /// <summary>What it has done.</summary>

@@ -93,9 +93,11 @@ internal static class InboxRoutes
         JobClient client, InboxChange change, bool isPreviewed, bool? dryRun, CancellationToken stop)
     {
         string? entry = change.Key;
+        ApiException NoSuchEntry() =>
+            ApiException.Missing(change.Order is InboxOrder.Retry ? "dead letter" : "message with the key", entry!);
         if (change.IsKeyUnknown)
         {
-            throw ApiException.Missing("dead letter", entry!);
+            throw NoSuchEntry();
         }
 
         if (dryRun is true)
@@ -106,7 +108,7 @@ internal static class InboxRoutes
         int count = await change.SendAsync(client, stop);
         if (entry is not null && count == 0)
         {
-            throw ApiException.Missing("dead letter", entry);
+            throw NoSuchEntry();
         }
 
         bool mayHaveNewer = isPreviewed && change.Order is not InboxOrder.RetryNow && count < change.Count;

@@ -89,6 +89,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
 
         string route = $"jobs/inbox/discard?{Export}&entry={next["key"]}";
 
+        Assert.Equal("409 AO-JOB-0341", await bank.Dashboard.TryAsync(HttpMethod.Post, $"{route}&dryRun=true"));
         Assert.Equal("409 AO-JOB-0341", await bank.Dashboard.TryAsync(HttpMethod.Post, route));
     }
 
@@ -101,6 +102,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
         await tab.Link("schedule export").ClickAsync();
 
         await Expect(tab.Rows("History")).ToContainTextAsync([Markup]);
+        await Expect(tab.Main.Locator("pre")).ToContainTextAsync($"at {typeof(InboxTests).FullName}");
         await Expect(tab.Rows("Schedules").First).ToContainTextAsync("exportscheduled0 7 29 2 *Europe/Berlinin ");
         await Expect(tab.Main.Locator("img, script")).ToHaveCountAsync(0);
         await AuditAsync(tab, "schedules");
