@@ -90,8 +90,12 @@ internal static class SourceFailures
         + scope.Resume,
         cause: refusal);
 
+    // An account can be limited to some hosts.
     private static RunnerException Login(SourceScope scope, string sentence, Exception cause) =>
-        new("AO-SRC-4601", $"{sentence} Run ao source update <file>, then {scope.Resume}", cause: cause);
+        new("AO-SRC-4601", $"{sentence} Run ao source update <file>, then {scope.Resume}", cause: cause)
+        {
+            IsWorkerSpecific = true,
+        };
 
     private static bool IsPassing(MySqlException failure) => failure.IsTransient
         || failure.Number is <= 0 or ConnectionKilled

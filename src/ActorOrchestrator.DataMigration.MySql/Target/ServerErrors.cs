@@ -56,7 +56,11 @@ internal static class ServerErrors
         string fix = failure.IsTlsRefusal ? "Change target-database" : "Correct the account, or target-database";
         return isTransient
             ? new("AO-TGT-4701", why, isPassing: true, failure)
-            : new("AO-TGT-4702", $"{why} {fix} with ao task update <file>, {Resume}", cause: failure);
+            : new("AO-TGT-4702", $"{why} {fix} with ao task update <file>, {Resume}", cause: failure)
+            {
+                // An account can be limited to some hosts.
+                IsWorkerSpecific = !failure.IsTlsRefusal,
+            };
     }
 
     public static RunnerException TooLarge(string subject, long bytes, ServerTraits server) => new(

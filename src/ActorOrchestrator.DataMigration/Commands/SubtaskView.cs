@@ -64,6 +64,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>The code of what stopped it; empty if nothing did.</summary>
     public string Code { get; init; } = "";
 
+    /// <summary>Whether its failure also keeps it stopped on its next worker.</summary>
+    public bool IsFailureStored { get; init; }
+
     /// <summary>Why it does not get on, for people; empty if it does.</summary>
     public string Reason { get; init; } = "";
 
@@ -101,6 +104,8 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             $"On {Config.Source}: the relay is not running. Run `ao dm relay resume {Config.Source}`.",
         HealthState.Failed => $"On {Config.Source}: {Reason}",
         HealthState.Retrying => $"On {Config.Source}, retrying: {Reason}",
+        HealthState.NoWorker when Worker is "" =>
+            $"On {Config.Source}: no worker is assigned to this source. Start one with `ao node`.",
         HealthState.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
         HealthState.Waiting when IsBlocked && (WaitsFor is not "" || !Parked.IsEmpty) =>
             $"On {Config.Source}: {Reason.TrimEnd('.')}. Run `ao lock list`.",
@@ -118,20 +123,19 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>One subtask, by the report of its worker.</summary>
     public static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
     {
-        if (worker is null)
-        {
-            return new SubtaskView(config, Stage.New) { Reason = "source not bound" };
-        }
-
         if (report is null)
         {
-            return new SubtaskView(config, Stage.New) { Worker = worker, Reason = $"{worker} has not reported yet" };
+            return new SubtaskView(config, Stage.New)
+            {
+                Worker = worker ?? "",
+                Reason = worker is null ? "no worker assigned" : $"{worker} has not reported yet",
+            };
         }
 
         bool isWaiting = report.WaitsFor is not "";
         return new SubtaskView(config, report.Stage)
         {
-            Worker = worker,
+            Worker = worker ?? "",
             Health = report.Health(),
             IsBlocked = isWaiting || report.Error is not "" || !report.Parked.IsEmpty,
             Since = TimeOf(report.FailsSince) ?? TimeOf(report.WaitsSince),
@@ -168,6 +172,8 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         SourceView? source = view.Source(id.Source);
         WorkerView? worker = source?.Bound?.Worker;
         ReportRecord? report = worker is null ? null : keys.ReportOf(snapshot, worker.Name, id);
+        ReportRecord? failure = keys.FailureOf(snapshot, id);
+        report ??= failure;
         if (report is { Unit: "sync", Stage: not Stage.Finished } && snapshot.ValueOf(keys.CopyOrders, id) is not null)
         {
             // Nobody may take the target for complete just before a table is emptied.
@@ -178,6 +184,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         SubtaskView subtask = Of(config, worker?.Name, report, now) with
         {
             Wanted = snapshot.ValueOf(keys.SubtaskStages, id)?.Expect ?? Stage.Invalid,
+            IsFailureStored = failure is not null,
             HeldRelay = relay is Stage.Paused or Stage.Stopped ? relay : null,
         };
 

@@ -32,7 +32,10 @@ public sealed record Checkpoint(long Epoch, long Number)
                 FencedCode,
                 $"Task {batch.Task} of source {batch.Source} is now served under epoch {Epoch}, but this worker "
                 + $"has {batch.Epoch}. Nothing was written. If the task does not continue on another worker, etcd was "
-                + "restored or rebuilt with lower revisions: see `ao error AO-WRK-4231`.");
+                + "restored or rebuilt with lower revisions: see `ao error AO-WRK-4231`.")
+            {
+                IsWorkerSpecific = true,
+            };
         }
 
         if (batch.Follows != Number)

@@ -21,6 +21,10 @@ public sealed class RunnerException(string code, string message, bool isPassing 
     /// </summary>
     public string Statement { get; init; } = "";
 
+    /// <summary>Whether the cause may lie with this worker, such as its disk, its program or its address. The next
+    /// worker, or this one after a restart, then tries again without a resume.</summary>
+    internal bool IsWorkerSpecific { get; init; }
+
     /// <summary>The beginning of <see cref="Reason"/>, up to its advice; null if that is not set apart.</summary>
     internal string? Fact { get; init; }
 

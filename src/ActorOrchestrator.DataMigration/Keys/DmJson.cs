@@ -24,6 +24,7 @@ namespace ActorOrchestrator.DataMigration.Keys;
 [JsonSerializable(typeof(TaskRecord))]
 [JsonSerializable(typeof(SubtaskConfig))]
 [JsonSerializable(typeof(ReportRecord))]
+[JsonSerializable(typeof(FailureRecord))]
 [JsonSerializable(typeof(ProgressRecord))]
 [JsonSerializable(typeof(VerifyRecord))]
 [JsonSerializable(typeof(CopyRecord))]

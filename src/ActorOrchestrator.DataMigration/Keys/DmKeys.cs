@@ -46,6 +46,8 @@ internal sealed class DmKeys
             "work/subtask/statement/{path*}", DmJson.Default.StatementRecord);
         CopyOrders = Paths<SubtaskId, CopyOrderRecord>(
             "work/subtask/copy/{path*}", DmJson.Default.CopyOrderRecord, KeyScope.Shared);
+        Failures = Paths<SubtaskId, FailureRecord>(
+            "work/subtask/failure/{path*}", DmJson.Default.FailureRecord, KeyScope.Shared);
         Reports = Paths<ReportId, ReportRecord>(
             "report/{path*}", DmJson.Default.ReportRecord, KeyScope.Shared);
         Progress = Paths<SubtaskId, ProgressRecord>("progress/{path*}", DmJson.Default.ProgressRecord);
@@ -121,6 +123,9 @@ internal sealed class DmKeys
     /// <summary>Tables to copy again. The worker deletes what it has taken.</summary>
     public KeyFamily<SubtaskId, CopyOrderRecord> CopyOrders { get; }
 
+    /// <summary>Some are outdated; <see cref="FailureOf"/> tells.</summary>
+    public KeyFamily<SubtaskId, FailureRecord> Failures { get; }
+
     public KeyFamily<ReportId, ReportRecord> Reports { get; }
 
     public KeyFamily<SubtaskId, ProgressRecord> Progress { get; }
@@ -177,6 +182,22 @@ internal sealed class DmKeys
     /// <returns>Null for nothing, or only of an earlier subtask of this name.</returns>
     public ProgressRecord? ProgressOf(Snapshot snapshot, SubtaskId subtask) =>
         snapshot.ValueOf(Progress, subtask) is { } kept && kept.Made == MadeAt(snapshot, subtask) ? kept : null;
+
+    /// <summary>The report of the failure that keeps a subtask stopped on any worker.</summary>
+    /// <returns>Null if there is none, or an operator has given the subtask a command since.</returns>
+    public ReportRecord? FailureOf(Snapshot snapshot, SubtaskId subtask) =>
+        snapshot.ValueOf(Failures, subtask) is { Revisions: { } revisions } failure
+        && revisions.IsUnchangedIn(RevisionsOf(snapshot, subtask))
+            ? failure.Report
+            : null;
+
+    public OrderRevisions RevisionsOf(Snapshot snapshot, SubtaskId subtask)
+    {
+        return new OrderRevisions(Of(SubtaskStages), Of(Subtasks), Of(Statements), Of(CopyOrders));
+
+        long Of<T>(KeyFamily<SubtaskId, T> family) =>
+            snapshot.Get(family, subtask) is Lookup<T>.Found found ? found.State.ModRevision : 0;
+    }
 
     /// <summary>The revision at which the leader has made a subtask; 0 if there is none of this name.</summary>
     public long MadeAt(Snapshot snapshot, SubtaskId subtask) =>

@@ -72,10 +72,14 @@ internal sealed class FailureJournal(DmKeys keys)
 
     // A new leader meets the failures that the last one has seen. The last entry about the subtask tells which.
     private bool IsJournaled(MasterTick tick, SubtaskId id, ReportRecord report) =>
-        tick.Snapshot.Revision == tick.FirstRevision && report.Code is not ""
+        report.Code is not "" && (tick.Snapshot.Revision == tick.FirstRevision || WasStoredEarlier(tick, id))
         && tick.Snapshot.All(keys.Journal).Select(entry => entry.Value)
             .LastOrDefault(entry => entry.Component is Name
                 && entry.Subject.Equals($"task:{id.Task}", StringComparison.Ordinal)
                 && entry.Cause.StartsWith($"On {id.Source} ", StringComparison.Ordinal)) is { } last
         && last.Cause.StartsWith(Prefix(id, report), StringComparison.Ordinal);
+
+    // If the worker has stopped with the last leader, the next worker reports the failure after this term has begun.
+    private bool WasStoredEarlier(MasterTick tick, SubtaskId id) => keys.FailureOf(tick.Snapshot, id) is not null
+        && tick.Snapshot.Find(keys.Failures.At(id).Key)?.ModRevision <= tick.FirstRevision;
 }

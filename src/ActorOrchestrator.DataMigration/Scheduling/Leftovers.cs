@@ -40,6 +40,7 @@ internal static class Leftovers
             .. Find(keys.SubtaskStages, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.Statements, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.CopyOrders, id => IsGone(id.Task, id.Source), "subtask"),
+            .. Find(keys.Failures, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.Verifications, id => snapshot.Get(keys.Tasks, id) is Lookup<TaskRecord>.Absent, "task"),
             .. Find(keys.LoadTasks, id => IsGone(id.Task, id.Source), "subtask"),
             .. Find(keys.ShardSources, id => IsGone(id.Task, id.Source), "subtask"),
@@ -67,7 +68,7 @@ internal static class Leftovers
         return
         [
             .. One(keys.SubtaskStages, subtask), .. One(keys.Subtasks, subtask), .. One(keys.Statements, subtask),
-            .. One(keys.CopyOrders, subtask),
+            .. One(keys.CopyOrders, subtask), .. One(keys.Failures, subtask),
             .. One(keys.LoadTasks, shard), .. One(keys.ShardSources, shard), .. One(keys.Verifications, task),
             .. One(keys.PessimistInfos, shard), .. One(keys.PessimistOperations, shard),
             .. One(keys.Memberships, shard),

@@ -58,6 +58,12 @@ internal sealed record SubtaskOrder(long Epoch, SubtaskConfig Config, bool IsPau
     /// <inheritdoc cref="ConnectorContext.StartRevision"/>
     public long StartRevision { get; init; }
 
+    /// <summary>Null for a relay.</summary>
+    public OrderRevisions? Revisions { get; init; }
+
+    /// <summary>The stored failure, if any. A runner that starts with one makes no call until it is resumed.</summary>
+    public ReportRecord? Failure { get; init; }
+
     /// <summary>Whether a runner that was made for one order can go on with another.</summary>
     public bool IsSameWork(SubtaskOrder other) => Epoch == other.Epoch && Relay == other.Relay
         && (EpochOffset, StartRevision) == (other.EpochOffset, other.StartRevision)
@@ -90,6 +96,15 @@ internal sealed record SubtaskStatus(long Epoch, Stage Stage, RunnerStatus Runne
 
     /// <summary>Of the newest order that it has heard: it tells a subtask from one of the same name before.</summary>
     public long Wanted { get; init; }
+
+    /// <summary>Of the newest order that it has heard.</summary>
+    public OrderRevisions? Revisions { get; init; }
+
+    /// <summary>Whether it has failed, and no worker may try again by itself.</summary>
+    public bool NeedsOperator { get; init; }
+
+    /// <summary>The report of an earlier runner, while that runner's failure still stops the subtask.</summary>
+    public ReportRecord? InheritedFailure { get; init; }
 
     /// <summary>What stopped it; empty if nothing did.</summary>
     public string Code { get; init; } = "";

@@ -115,6 +115,9 @@ internal abstract record StepOutcome
         /// <summary>Where the statement is that an operator can replace; empty if that would not help.</summary>
         public string Statement { get; init; } = "";
 
+        /// <inheritdoc cref="RunnerException.IsWorkerSpecific"/>
+        public bool IsWorkerSpecific { get; init; }
+
         /// <summary>The pause before the next try; null for exponential backoff.</summary>
         public TimeSpan? RetryAfter { get; init; }
     }

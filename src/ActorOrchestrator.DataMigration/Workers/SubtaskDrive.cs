@@ -1,3 +1,5 @@
+using ActorOrchestrator.DataMigration.Keys;
+
 namespace ActorOrchestrator.DataMigration.Workers;
 
 /// <summary>Drives one runner: says which call comes next, and learns what it has come to.</summary>
@@ -16,7 +18,8 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     private bool _isOpen;
     private bool _isFlushed = true;
     private bool _isFinished;
-    private StepOutcome.Failed? _failed;
+    private ReportRecord? _inherited = order.Failure;
+    private StepOutcome.Failed? _failed = order.Failure is { } failure ? new(failure.Code, failure.Error) : null;
 
     /// <summary>What it is to do.</summary>
     public SubtaskOrder Order { get; private set; } = order;
@@ -26,6 +29,9 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     {
         IsOpen = _isOpen,
         Wanted = Order.Wanted,
+        Revisions = Order.Revisions,
+        NeedsOperator = _failed is { IsPassing: false, IsWorkerSpecific: false },
+        InheritedFailure = _inherited,
         Code = _failed?.Code ?? "",
         Error = _failed?.Message ?? "",
         Statement = _failed?.Statement ?? "",
@@ -51,7 +57,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     {
         if (newer.Wanted != Order.Wanted)
         {
-            (_failed, _pause, _notBefore) = (null, FirstPause, default);
+            (_failed, _inherited, _pause, _notBefore) = (null, null, FirstPause, default);
         }
 
         Order = newer;
@@ -85,6 +91,12 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     public void Ended(RunnerCall call, StepOutcome outcome)
     {
         _called = null;
+        if (_failed is { IsPassing: false })
+        {
+            // Only the flush at the runner's end follows such a failure, and its success repairs nothing.
+            return;
+        }
+
         if (outcome is StepOutcome.Failed failed)
         {
             _failures = _failed is null ? 1 : _failures + 1;

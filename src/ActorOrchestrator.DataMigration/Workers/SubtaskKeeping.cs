@@ -35,6 +35,8 @@ internal static class SubtaskKeeping
                 Relay = relay,
                 EpochOffset = epochOffset,
                 StartRevision = stage.State.CreateRevision,
+                Revisions = work.Keys.RevisionsOf(work.Snapshot, id),
+                Failure = work.Keys.FailureOf(work.Snapshot, id),
             });
         }
     }

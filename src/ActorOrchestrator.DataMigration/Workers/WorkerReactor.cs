@@ -100,6 +100,7 @@ internal sealed class WorkerReactor(DmKeys keys, WorkerSetting setting, IWorkerD
             }
 
             reports[id] = report.Of(work, id, status);
+            FailureKeeping.Keep(work, id, orders[id], status, reports[id]);
         }
 
         return new CrewReports(reports.ToImmutable());

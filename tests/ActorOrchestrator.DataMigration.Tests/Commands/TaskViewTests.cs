@@ -49,7 +49,7 @@ public sealed class TaskViewTests
     {
         Pictures store = new Pictures().Source("s1").Subtask("t", "s1");
 
-        Assert.Equal("source not bound", Of(store).Reason);
+        Assert.Equal("no worker assigned", Of(store).Reason);
     }
 
     [Fact]

@@ -30,7 +30,10 @@ internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, St
                 "AO-SRC-4632",
                 $"The worker cannot keep the full copy in {path}: {failure.Message.TrimEnd('.')}. Free space on that "
                 + $"disk or fix the folder's permissions, and {scope.Resume}",
-                cause: failure);
+                cause: failure)
+            {
+                IsWorkerSpecific = true,
+            };
         }
     }
 
@@ -42,7 +45,10 @@ internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, St
 
     public RunnerException Damaged(string problem) => new(
         "AO-SRC-4633",
-        $"The full copy in {path} cannot be read: {problem}. Check the disk, delete that folder, and {scope.Resume}");
+        $"The full copy in {path} cannot be read: {problem}. Check the disk, delete that folder, and {scope.Resume}")
+    {
+        IsWorkerSpecific = true,
+    };
 
     /// <summary>Only the worker's account may read the rows.</summary>
     public void Create() => OnDisk(() => flush.CreateFolder(path, isPrivate: true));

@@ -29,7 +29,7 @@ public sealed class SecretKey
     private SecretRing Ring => _read() switch
     {
         ({ } ring, _) => ring,
-        (_, var obstacle) => throw new RunnerException("AO-CFG-4133", obstacle),
+        (_, var obstacle) => throw new RunnerException("AO-CFG-4133", obstacle) { IsWorkerSpecific = true },
     };
 
     /// <summary>Reads a key, such as the file of <c>ao secret create</c>.</summary>

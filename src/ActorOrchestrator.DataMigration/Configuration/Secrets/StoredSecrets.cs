@@ -41,7 +41,7 @@ internal static class StoredSecrets
         // Without a key, the leader cannot encrypt a password that is stored in plaintext. That must not go unnoticed.
         if (key?.Obstacle is { } obstacle)
         {
-            throw new RunnerException("AO-CFG-4133", obstacle);
+            throw new RunnerException("AO-CFG-4133", obstacle) { IsWorkerSpecific = true };
         }
 
         return secret.KeyId is null ? secret : key?.Decrypt(secret) ?? throw new RunnerException(
@@ -49,7 +49,10 @@ internal static class StoredSecrets
             $"The credentials for {server?.Address} are encrypted with key {secret.KeyId}, but "
             + (key?.Knows(secret) is true ? "damaged" : $"this process has {key?.ToString() ?? "no key"}")
             + $". Give it the right key with {Option}, or store the file again with `ao source update` or "
-            + "`ao task update`.");
+            + "`ao task update`.")
+        {
+            IsWorkerSpecific = true,
+        };
     });
 
     /// <summary>The same connectors, which are given decrypted secrets.</summary>

@@ -154,9 +154,13 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         return Missing(sources, all) is { Length: > 0 } foreign ? NotIn(notIn, task, foreign) : null;
     }
 
-    private bool HasFailed(SubtaskId id) => view.Source(id.Source)?.Bound is { } bound
-        && tick.Snapshot.ValueOf(tick.Keys.Reports, new ReportId(bound.Worker.Name, id))?.Health()
-            is HealthState.Failed;
+    private bool HasFailed(SubtaskId id)
+    {
+        ReportRecord? report = view.Source(id.Source)?.Bound is { } bound
+            ? tick.Snapshot.ValueOf(tick.Keys.Reports, new ReportId(bound.Worker.Name, id))
+            : null;
+        return (report ?? tick.Keys.FailureOf(tick.Snapshot, id))?.Health() is HealthState.Failed;
+    }
 
     private string? WhyNot(TaskConfig config, string id, bool hasFailed)
     {

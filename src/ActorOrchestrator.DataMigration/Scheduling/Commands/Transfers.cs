@@ -74,8 +74,14 @@ internal static class Transfers
             return busy;
         }
 
+        // A failed task is stopped already. If the transfer paused it, it would also resume it.
         ImmutableArray<string> pausing =
-            [.. reports.Where(task => task.Report is not { Stage: Stage.Finished }).Select(task => task.Task)];
+        [
+            .. from task in reports
+               where task.Report is not { Stage: Stage.Finished }
+                   && view.Keys.FailureOf(view.Snapshot, new SubtaskId(source.Id, task.Task)) is null
+               select task.Task,
+        ];
         if (pausing.IsEmpty)
         {
             return new Ruling.Accept(tick.Journaled(

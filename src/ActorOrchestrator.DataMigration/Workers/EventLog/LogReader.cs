@@ -185,7 +185,10 @@ internal sealed class LogReader(ISourceFiles files, string folder, string? dump 
         "AO-WRK-4214",
         $"{Shown} is missing, or shorter than the {Position.Offset} bytes already read. Restore it, or start the task "
         + "again with --remove-meta.",
-        cause: cause);
+        cause: cause)
+    {
+        IsWorkerSpecific = true,
+    };
 
     private RunnerException Malformed(string reason, long column, Exception? cause)
     {

@@ -17,6 +17,11 @@ internal sealed class SubtaskReport
 
     public ReportRecord Of(WorkerTick work, SubtaskId id, SubtaskStatus status)
     {
+        if (status.InheritedFailure is { } inherited)
+        {
+            return inherited with { Worker = work.Worker, Epoch = status.Epoch };
+        }
+
         RunnerStatus runner = status.Runner;
         string waitsFor = runner.Ddl is { Operation: 0 } ddl ? new LockId(id.Task, ddl.Target).ToString() : "";
         if (!waitsFor.Equals(_waitsFor, StringComparison.Ordinal))

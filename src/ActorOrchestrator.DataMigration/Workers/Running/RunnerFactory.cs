@@ -35,5 +35,8 @@ internal sealed class RunnerFactory(Downstreams downstreams, ISourceFiles files,
     private static RunnerException Missing(string what) => new(
         "AO-WRK-4242",
         $"This worker has no connector for {what}. Check the spelling, or add it to MigrationWorkerOptions.Connectors "
-        + "in the worker's program; for MySQL and MariaDB call MigrationWorkerOptions.WithMySql().");
+        + "in the worker's program; for MySQL and MariaDB call MigrationWorkerOptions.WithMySql().")
+    {
+        IsWorkerSpecific = true,
+    };
 }

@@ -202,7 +202,11 @@ internal sealed class SubtaskRunner(
                 + $"it again: {MergeRules.CopyCommand(setting.Config, table)}.";
         }
 
-        return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing) { Statement = problem.Statement };
+        return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing)
+        {
+            Statement = problem.Statement,
+            IsWorkerSpecific = problem.IsWorkerSpecific,
+        };
     }
 
     private StepOutcome.Failed OnDuplicate(RunnerException problem, TableName merged, LogPosition at, string fact)

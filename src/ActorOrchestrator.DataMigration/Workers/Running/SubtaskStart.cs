@@ -30,7 +30,11 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         $"The copy of {table} has to start over: {why}. {otherwise}{target} in the target may have rows that no copy "
         + "brings back, so the task does not empty it by itself. If only this task writes to it, run ao task copy "
         + $"{ShellWord.Of(config.Task)} {ShellWord.Of($"{target}")}. Otherwise empty the task's tables and run "
-        + StartOver);
+        + StartOver)
+        {
+            // The alternative is the worker that has the files.
+            IsWorkerSpecific = otherwise is not "",
+        };
 
     /// <summary>What a step becomes once the copy is complete.</summary>
     public SyncStep Copied(SyncStep step, FullCopy copy)
@@ -244,7 +248,10 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
                 $"The full copy of {_config.Source} is partly loaded, and its files are not in {setting.Folder} on "
                 + "this worker. A new copy would leave rows in the target that were deleted since. Start the worker "
                 + "that has the files: the load continues there. If they are lost, empty the task's tables in the "
-                + $"target and run {StartOver}");
+                + $"target and run {StartOver}")
+            {
+                IsWorkerSpecific = true,
+            };
         }
 
         SyncStep resumed = core.GoOn(stored);
