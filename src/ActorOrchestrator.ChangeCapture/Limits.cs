@@ -102,6 +102,10 @@ internal static class Limits
     /// <summary>During that time, retries that last this long count as a failure.</summary>
     public static readonly TimeSpan BlockedAfterMove = TimeSpan.FromSeconds(30);
 
+    /// <summary>A failed feed reads for a moment before it meets its error again. One that runs this long has
+    /// recovered.</summary>
+    public static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(5);
+
     /// <summary>How often a status is written at most; so much is repeated after a crash.</summary>
     public static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
 

@@ -82,6 +82,9 @@ public sealed record FeedView(string Name, FeedState State)
     /// <summary>Whether it should run, and is held because etcd was restored.</summary>
     internal bool IsHeld { get; init; }
 
+    /// <summary>Its failure, also while it moves and another capture tries again; null for none.</summary>
+    internal FeedFailure? OpenFailure { get; init; }
+
     /// <inheritdoc cref="LogExpiry.DeadlineOf"/>
     internal DateTimeOffset? LogExpiresAt { get; init; }
 
@@ -116,6 +119,11 @@ public sealed record FeedView(string Name, FeedState State)
                 NextTry = null,
                 ChangesPerSecond = 0,
             };
+        }
+
+        if (status.Revision == stored.State.ModRevision)
+        {
+            view = view with { OpenFailure = status.OpenFailure() };
         }
 
         if (capture is not null

@@ -26,6 +26,9 @@ internal sealed record StatusRecord : StoredRecord
 
     public DateTimeOffset? NextTry { get; init; }
 
+    /// <summary>The failure on an earlier capture, while this capture tries again; null for none.</summary>
+    public FeedFailure? FormerFailure { get; init; }
+
     /// <summary>Everything up to it is durable in the sink.</summary>
     public Cursor Checkpoint { get; init; } = new();
 
@@ -79,6 +82,28 @@ internal sealed record StatusRecord : StoredRecord
 
     /// <summary>What did not stop the feed, but should be known.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>The failure that no attempt has got past yet; null for none.</summary>
+    public FeedFailure? OpenFailure()
+    {
+        if (State is FeedState.Failed)
+        {
+            return new FeedFailure(Epoch, Since) { Code = Code, Reason = Reason };
+        }
+
+        // A capture of 0.5.0 writes the member back under its own epoch, and never removes it.
+        return FormerFailure?.Epoch == Epoch ? FormerFailure : null;
+    }
+}
+
+/// <summary>Why a feed has failed.</summary>
+/// <param name="Epoch">Of the status that it is valid in.</param>
+/// <param name="Since">When it first failed.</param>
+internal sealed record FeedFailure(long Epoch, DateTimeOffset Since)
+{
+    public string? Code { get; init; }
+
+    public string? Reason { get; init; }
 }
 
 /// <summary>A place between two transactions, together with how far the snapshots are there.</summary>

@@ -26,6 +26,15 @@ internal static class FeedAlerts
 
     private static IEnumerable<Alert> AlertsOf(FeedView feed, DateTimeOffset now)
     {
+        if (feed is { State: not FeedState.Failed, OpenFailure: { } failure })
+        {
+            yield return Alert.Of(HealthState.Failed, Area.Changefeed, feed.Name, failure.Reason ?? "") with
+            {
+                Code = failure.Code,
+                Since = failure.Since,
+            };
+        }
+
         if (feed is { State: FeedState.Failed or FeedState.Warning or FeedState.Pending, Code: not LogExpiry.Code })
         {
             string text = feed.HasNoWorker

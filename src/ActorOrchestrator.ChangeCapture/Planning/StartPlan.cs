@@ -18,7 +18,16 @@ internal static class StartPlan
     {
         string id = order.Feed.Value?.Id ?? stored?.Feed ?? "";
         StatusRecord status = stored is not null && stored.Feed.Equals(id, StringComparison.Ordinal) ? stored : new();
-        return status with { Feed = id, Epoch = order.Epoch, Revision = order.Revision };
+
+        // A command, such as a resume, ends a failure. A move or a restart does not.
+        FeedFailure? failure = status.Revision == order.Revision ? status.OpenFailure() : null;
+        return status with
+        {
+            Feed = id,
+            Epoch = order.Epoch,
+            Revision = order.Revision,
+            FormerFailure = failure is null ? null : failure with { Epoch = order.Epoch },
+        };
     }
 
     /// <summary>Doing it twice is as good as once.</summary>

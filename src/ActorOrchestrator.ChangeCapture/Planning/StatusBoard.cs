@@ -22,6 +22,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     private (TimeSpan At, DateTimeOffset Oldest, TimeSpan Patience)? _writing;
     private (TimeSpan At, DateTimeOffset Time)? _lastRead;
     private TimeSpan? _throttledUntil;
+    private TimeSpan? _firstRanAt;
     private bool _isReading;
 
     /// <summary>That of the current attempt. Texts pass it on their way in: a password may have changed by the time
@@ -127,12 +128,19 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         {
             (FeedState state, Finding? why, DateTimeOffset? nextTry) = Judge(elapsed);
             double seconds = Math.Max((elapsed - _counted.At).TotalSeconds, Limits.StatusInterval.TotalSeconds);
+            if (state is FeedState.Normal)
+            {
+                _firstRanAt ??= elapsed;
+            }
+
+            bool hasRecovered = state is FeedState.Normal && elapsed - _firstRanAt >= Limits.RecoveryTime;
             _status = _status with
             {
                 State = state,
                 Code = why?.Code,
                 Reason = why is null ? null : string.Concat(why.Reason.EnumerateRunes().Take(Limits.ReasonChars)),
-                Since = state == _status.State && _status.Since != default ? _status.Since : now,
+                Since = SinceOf(state, why, now),
+                FormerFailure = hasRecovered || _end is not null ? null : _status.FormerFailure,
                 NextTry = nextTry,
                 Notes = NotesAt(elapsed),
                 ResolvedTs = Math.Max(resolvedTs, _status.Checkpoint.Ts),
@@ -143,6 +151,17 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
             _counted = (elapsed, _status.Changes);
             return _status;
         }
+    }
+
+    private DateTimeOffset SinceOf(FeedState state, Finding? why, DateTimeOffset now)
+    {
+        if (state is FeedState.Failed && _status.FormerFailure is { } former
+            && string.Equals(former.Code, why?.Code, StringComparison.Ordinal))
+        {
+            return former.Since;
+        }
+
+        return state == _status.State && _status.Since != default ? _status.Since : now;
     }
 
     private ImmutableArray<string> NotesAt(TimeSpan elapsed) =>

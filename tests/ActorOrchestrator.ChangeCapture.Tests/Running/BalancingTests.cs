@@ -1,4 +1,6 @@
+using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing.Clusters;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Running;
@@ -91,6 +93,32 @@ public sealed class BalancingTests
     }
 
     [Fact]
+    public async Task The_alert_of_a_failed_feed_keeps_its_age_until_the_feed_runs_on_another_capture()
+    {
+        await using World world = await World.StartAsync(captures: 0, feeds: 1);
+        TestMember broken = await world.AddCaptureAsync();
+        world.Broken = broken.Name;
+        world.Advance(10);
+        Alert alert = Assert.Single(world.Alerts);
+        Assert.Equal("AO-CAP-8201", alert.Code);
+
+        await world.Cluster.StopAsync(broken);
+        Assert.Contains(alert, world.Alerts);
+        await world.Cluster.RestartAsync(broken);
+        for (int look = 0; look < 100; look++)
+        {
+            Assert.Contains(alert, world.Alerts);
+            world.Advance(0.1);
+        }
+
+        Assert.Equal((2, alert), (world.Starts, Assert.Single(world.Alerts)));
+        await world.Cluster.StopAsync(broken);
+        await world.AddCaptureAsync();
+        world.Advance(10);
+        Assert.Empty(world.Alerts);
+    }
+
+    [Fact]
     public async Task Waiting_for_a_pause_ends_when_the_last_write_is_in_the_checkpoint()
     {
         await using World world = await World.StartAsync(captures: 1, feeds: 1);
@@ -144,6 +172,8 @@ public sealed class BalancingTests
 
         /// <summary>The number of feeds of each capture that has any.</summary>
         public int[] Loads => [.. Views.GroupBy(feed => feed.Capture, StringComparer.Ordinal).Select(on => on.Count())];
+
+        public ImmutableArray<Alert> Alerts => FeedAlerts.ReportOf(Views, cluster.Time.GetUtcNow()).Alerts;
 
         private ImmutableArray<FeedView> Views => cluster.Time.Run(() => Feeds.ListAsync());
 
