@@ -76,18 +76,24 @@ internal static class MigrationCommandRoutes
         ];
     }
 
-    private static Task<NodeAnswer> TaskAsync(
+    private static async Task<NodeAnswer> TaskAsync(
         [AsParameters] ClusterCall call, string task, Word<TaskOrder> order, [FromQuery] string[] source, bool? dryRun)
     {
         string which = $"Task {Name(task)}{(source is [] ? "" : $" on {string.Join(", ", source)}")}";
-        return order.Value switch
+        if (dryRun is true)
+        {
+            // The page compares previews by their text, and another task of this name must not look the same.
+            which += $" (revision {(await call.MigrationAsync()).Picture.RevisionOf(Name(task))})";
+        }
+
+        return await (order.Value switch
         {
             TaskOrder.Pause => SetAsync(Stage.Paused, "is paused until it is resumed"),
             TaskOrder.Resume => SetAsync(Stage.Running, "is resumed"),
             _ => AskAsync(
                 call, dryRun, new MigrationCommand.StopTask(Name(task)) { Sources = [.. source] },
                 $"{which} is stopped and removed; its migrated data and checkpoints are kept."),
-        };
+        });
 
         Task<NodeAnswer> SetAsync(Stage stage, string effect) => AskAsync(
             call, dryRun, new MigrationCommand.SetTaskStage(Name(task), stage) { Sources = [.. source] },

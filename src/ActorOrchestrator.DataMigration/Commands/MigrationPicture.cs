@@ -39,6 +39,11 @@ internal sealed record MigrationPicture(SchedulerView View, MigrationOptions Opt
             };
     }
 
+    /// <summary>Changes when a task is started, updated or stopped, but not with a pause; 0 if there is no such task.
+    /// </summary>
+    public long RevisionOf(string task) => View.Snapshot.Entries(View.Keys.Tasks)
+        .Where(entry => entry.Key.Is(task)).Select(entry => entry.Value.State.ModRevision).FirstOrDefault();
+
     /// <summary>What the leader would say to a command.</summary>
     public Ruling? Rehearse(MigrationCommand command) => Rehearsal.Of(
         command, MigrationExtensions.Components(), View.Keys, View.Snapshot, Options, Now);

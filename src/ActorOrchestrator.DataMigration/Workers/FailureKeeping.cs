@@ -7,7 +7,8 @@ namespace ActorOrchestrator.DataMigration.Workers;
 /// write into a half-repaired table.</remarks>
 internal static class FailureKeeping
 {
-    public static void Keep(WorkerTick work, SubtaskId id, SubtaskOrder order, SubtaskStatus status, ReportRecord report)
+    public static void Keep(
+        WorkerTick work, SubtaskId id, SubtaskOrder order, SubtaskStatus status, ReportRecord report)
     {
         // Until the runner has heard the latest command, its status may show the failure that the command has ended.
         if (id.IsRelay || status.Epoch != order.Epoch || status.Revisions != order.Revisions)

@@ -27,6 +27,16 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
         await App.UntilAsync("tasks/orders/subtasks", all => all.Rows("stage"), "running, running, paused");
         await App.PostAsync("tasks/orders/resume");
         await App.UntilAsync("tasks/orders/subtasks", all => all.Rows("stage"), "running, running, running");
+
+        // The page asks again if the preview differs from the one that was confirmed.
+        string preview = await App.PostAsync("tasks/orders/stop?dryRun=true");
+        Assert.Equal(preview, await App.PostAsync("tasks/orders/stop?dryRun=true"));
+        await App.PostAsync("tasks/orders/stop");
+        await App.UntilAsync("tasks", all => all.Rows("task"), "customers");
+        await new MigrationClient(cluster.Store.Etcd).AskAsync(cluster.Shards.Merge("orders", "pessimistic"));
+        await App.UntilAsync("tasks", all => all.Rows("task"), "customers, orders");
+        Assert.NotEqual(preview, await App.PostAsync("tasks/orders/stop?dryRun=true"), StringComparer.Ordinal);
+
         await App.PostAsync("tasks/orders/stop");
         await App.UntilAsync("tasks", all => all.Rows("task"), "customers");
     }

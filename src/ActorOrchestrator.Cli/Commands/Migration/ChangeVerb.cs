@@ -56,6 +56,11 @@ internal abstract class ChangeVerb : MigrationVerb
         MigrationPicture picture, Call call, ImmutableArray<Change> changes, CancellationToken stop) =>
         Task.FromResult(ImmutableArray<string>.Empty);
 
+    /// <summary>Why a confirmed preview no longer holds; null if it does.</summary>
+    protected virtual Task<string?> WhyOutdatedAsync(
+        MigrationPicture shown, Call call, MigrationStore store, CancellationToken stop) =>
+        Task.FromResult<string?>(null);
+
     /// <summary>What is shown before it is done.</summary>
     protected virtual Report Preview(MigrationPicture picture, ImmutableArray<Change> changes) =>
         new(["what", "change"], [.. changes.Select(change => new Row(change.Subject, change.Effect))])
@@ -83,9 +88,21 @@ internal abstract class ChangeVerb : MigrationVerb
         }
 
         bool isAsked = call.Settings.DryRun || changes.Any(change => change.Asks);
-        if (isAsked && !await call.ConfirmAsync(Preview(picture, changes), stop))
+        while (isAsked)
         {
-            return ExitCodes.Done;
+            if (!await call.ConfirmAsync(Preview(picture, changes), stop))
+            {
+                return ExitCodes.Done;
+            }
+
+            if (call.Settings.Yes || await WhyOutdatedAsync(picture, call, store, stop) is not { } reason)
+            {
+                break;
+            }
+
+            await call.Shell.Error.WriteLineAsync($"{reason} Check it, and confirm again.", CancellationToken.None);
+            picture = await store.LookAsync(stop);
+            changes = Plan(picture, call);
         }
 
         var done = new List<(Change Change, MigrationReply.Accepted Reply)>();

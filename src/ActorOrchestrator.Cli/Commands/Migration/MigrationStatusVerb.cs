@@ -81,7 +81,8 @@ internal sealed class MigrationStatusVerb : LookVerb
     private static string VerdictOf(TaskView task) => task.Subtasks.MinBy(subtask => subtask.Health) switch
     {
         { Health: HealthState.Failed, Code: not "" } one =>
-            $"failed on {one.Config.Source} with {one.Code}. It stays stopped until you resume it; "
+            $"failed on {one.Config.Source} with {one.Code}. It stays stopped until you resume it"
+                + (one.IsFailureStored || one.IsHeld ? "; " : ", or its worker restarts or changes; ")
                 + $"`ao dm task show {task.Name}` has the full error.",
         { Health: HealthState.Retrying } one =>
             $"retrying on {one.Config.Source} after {one.Code}. It continues automatically when the cause is fixed.",

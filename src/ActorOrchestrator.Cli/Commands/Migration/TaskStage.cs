@@ -60,6 +60,19 @@ internal sealed class TaskStage : ChangeVerb
         ];
     }
 
+    /// <inheritdoc/>
+    protected override async Task<string?> WhyOutdatedAsync(
+        MigrationPicture shown, Call call, MigrationStore store, CancellationToken stop)
+    {
+        string task = call.Arguments.GetRequiredValue(_task);
+        long revision = (await store.LookAsync(stop)).RevisionOf(task);
+
+        // The leader refuses the command for a task that is gone.
+        return revision == 0 || revision == shown.RevisionOf(task)
+            ? null
+            : $"Task {task} was updated or replaced since the preview.";
+    }
+
     private static SubtaskView[] SubtasksOf(MigrationPicture picture, string task, ImmutableArray<string> sources) =>
     [
         .. picture.Tasks.Where(one => one.Name.Equals(task, StringComparison.Ordinal))

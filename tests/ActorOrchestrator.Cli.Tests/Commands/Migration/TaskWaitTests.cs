@@ -38,6 +38,32 @@ public sealed class TaskWaitTests
         }
     }
 
+    [Theory]
+    [InlineData("stop")]
+    [InlineData("pause")]
+    public void A_command_asks_again_if_the_task_was_replaced_during_the_question(string command)
+    {
+        int questions = 0;
+        _ao.Person = "y";
+        _ao.WhileAsked = async () =>
+        {
+            if (++questions > 1)
+            {
+                _ao.Person = "n";
+                return;
+            }
+
+            await using IEtcdClient etcd = _ao.Etcd.CreateClient("other");
+            KeyValue task = (await etcd.Kv.GetAsync(KeyRange.Prefix("/dm/default/task/"))).Kvs.Single();
+            await etcd.Kv.PutAsync(new PutRequest { Key = task.Key, Value = task.Value });
+        };
+
+        AoOnModel.Result result = _ao.Run("task", command, "orders");
+
+        Assert.Contains("was updated or replaced", result.Error, StringComparison.Ordinal);
+        Assert.Contains("AO-CLI-9006", result.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_task_has_the_health_and_the_error_of_its_worst_source()
     {
