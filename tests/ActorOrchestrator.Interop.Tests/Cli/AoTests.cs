@@ -58,9 +58,10 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
     {
         string prefix = $"/long/{format}/{bytes}/";
         await using var etcd = Client();
+        string value = new('x', bytes);
         await Parallel.ForAsync(
             0, keys, new ParallelOptions { MaxDegreeOfParallelism = 64 },
-            async (i, _) => await etcd.Kv.PutAsync($"{prefix}{i}", new string('x', bytes)));
+            async (i, stop) => await etcd.Kv.PutAsync($"{prefix}{i}", value, cancellationToken: stop));
 
         string get = $"'{Ao}' kv get {prefix} --prefix -o {format}";
         await using var pipe = ToolProcess.Start(
