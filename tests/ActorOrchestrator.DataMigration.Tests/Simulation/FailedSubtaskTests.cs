@@ -65,7 +65,8 @@ public sealed class FailedSubtaskTests
         await using MigrationCluster migration = await FailAsync();
         string first = Serving(migration)!.Worker;
         await ReplaceWorkerAsync(migration, "transfer");
-        await migration.Cluster.RunUntilAsync(() => Report(migration) is { Code: not "" } now && now.Worker != first);
+        await migration.Cluster.RunUntilAsync(
+            () => Report(migration) is { Code: not "" } now && !now.Worker.Equals(first, StringComparison.Ordinal));
 
         await migration.AskAsync(new MigrationCommand.UpdateTask(Config with { MetaSchema = "other" }));
 
@@ -123,7 +124,8 @@ public sealed class FailedSubtaskTests
     private static async Task ReplaceWorkerAsync(MigrationCluster migration, string how)
     {
         TestCluster cluster = migration.Cluster;
-        TestMember old = cluster.Members.Single(member => member.Name == Serving(migration)!.Worker);
+        string worker = Serving(migration)!.Worker;
+        TestMember old = cluster.Members.Single(member => member.Name.Equals(worker, StringComparison.Ordinal));
         TestMember other = cluster.Members.Single(member => member != old);
         switch (how)
         {
