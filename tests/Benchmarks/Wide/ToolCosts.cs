@@ -54,7 +54,10 @@ internal static class ToolCosts
 
         ProcessCost floor = await RunAsync(Ao, "kv get /none", host.Endpoint);
         string[] commands =
-            ["entity list", "entity list carts", "entity show carts/e99", "job list", "inbox list", "inbox show carts/e1"];
+        [
+            "entity list", "entity list carts", "entity show carts/e99", "job list", "inbox list --limit 50",
+            "inbox show carts/e1",
+        ];
         foreach (string command in commands)
         {
             ProcessCost own = await RunAsync(Ao, command, host.Endpoint);
