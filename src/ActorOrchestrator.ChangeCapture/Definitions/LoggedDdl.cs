@@ -78,7 +78,7 @@ internal sealed class LoggedDdl(WrittenDdl written)
         ? Outline()?.Select(part => part.Table) ?? []
         : Head.Tables.Concat(Steps().OfType<TableStep.Renamed>().Select(rename => rename.To));
 
-    private ImmutableArray<TableStep> Steps()
+    public ImmutableArray<TableStep> Steps()
     {
         try
         {

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorOrchestrator.ChangeCapture.Keys;
 
 /// <summary>Where the values that column rules protect are, at one place in the log.</summary>
@@ -21,6 +23,10 @@ internal sealed record Lineage
 
     /// <summary>Whether the position was set by hand, so that a rename may never be read.</summary>
     public bool HasGap { get; init; }
+
+    /// <summary>Whether rules have changed, and their columns have yet to be traced back to the position.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNewRules { get; init; }
 }
 
 /// <summary>A fact about a column.</summary>

@@ -262,6 +262,10 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         if (planned.Position is not null && AcceptedRules.NeedCheck(board.Status, rules))
         {
             await CheckAsync(source, found => AcceptedRules.Refuse(board.Status, found), stop).ConfigureAwait(false);
+            if (planned.Lineage is { } lineage)
+            {
+                planned = planned with { Lineage = lineage with { HasNewRules = true } };
+            }
         }
 
         Cursor start = await source.PrepareAsync(old, planned, resolved is not null, stop).ConfigureAwait(false);

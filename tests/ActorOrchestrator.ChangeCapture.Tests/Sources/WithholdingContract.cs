@@ -138,6 +138,42 @@ public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<Feed
         await rig.UntilAsync(_ => HasSent("last"));
     }
 
+    [Theory]
+    [InlineData("b1", "ALTER TABLE old CHANGE card pan TEXT; RENAME TABLE old TO users", false, "start")]
+    [InlineData("b2", "ALTER TABLE old CHANGE card pan TEXT, RENAME TO users", false, "edit")]
+    [InlineData("b3", "RENAME TABLE old TO users; ALTER TABLE users CHANGE card pan TEXT", true, "edit")]
+    [InlineData(
+        "b4",
+        "CREATE TABLE _old_gho LIKE old; ALTER TABLE _old_gho CHANGE card pan TEXT; "
+        + "RENAME TABLE old TO _old_del, _old_gho TO old; RENAME TABLE old TO users", false, "start")]
+    public async Task A_new_rule_also_protects_the_rows_from_before_a_rename(
+        string db, string ddl, bool isConnector, string how)
+    {
+        await Server.ExecuteAsync($"CREATE DATABASE {db}; CREATE TABLE {db}.old (id INT PRIMARY KEY, card TEXT)");
+        string plain = isConnector
+            ? ConnectorFile(db, "tombstones.on.delete: false")
+            : $"{Rig.Source(Server)}tables: [{db}.*]\n{Rig.AcceptMovedRows}\n";
+        string File(string more) => isConnector
+            ? $"{ConnectorFile(db, $"column.exclude.list: {db}.users.pan")}\ncolumns: [{more}]"
+            : $"{plain}columns: [{{ table: {db}.users, mask: [pan] }}{(more is "" ? "" : $", {more}")}]";
+        string start = how is "start" ? $"\nsnapshot: none\nstart: '{await Rig.PositionAsync(Server)}'" : "";
+        await using Rig rig = await Rig.StartAsync(how is "start" ? null : plain);
+        if (how is "edit")
+        {
+            await rig.LiveAsync();
+            await rig.PauseAsync();
+        }
+
+        await Server.ExecuteAsync($"USE {db}; INSERT old VALUES (1, 'secret'); {ddl}");
+        await rig.ApplyAsync(File("") + start);
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || rig.Consumer.Story is not []);
+        Assert.StartsWith($"{db}.old would send card unmasked", feed.Reason, StringComparison.Ordinal);
+        await rig.ApplyAsync(File($"{{ table: {db}.old, mask: [card] }}") + start);
+        Assert.Equal("Insert old 1,****", (await rig.StoryAsync(1))[0]);
+    }
+
     [Fact]
     public async Task A_changed_file_may_keep_a_rule_for_a_dropped_column_and_add_an_optional_one_before_a_rename()
     {

@@ -212,7 +212,7 @@ internal sealed class DefinitionReader(SqlSession server, TableFilter filter)
         return backlog;
     }
 
-    private async IAsyncEnumerable<LoggedDdl> StatementsAsync(
+    public async IAsyncEnumerable<LoggedDdl> StatementsAsync(
         BinlogCheckpoint place, [EnumeratorCancellation] CancellationToken stop)
     {
         BinlogClient client = await LogHistory.ScanAsync(server, place, stop).ConfigureAwait(false);

@@ -56,7 +56,8 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     public static async Task<LogFollower> OpenAsync(
         SourceContext context, ChosenHost host, HostChoice choice, Cursor cursor, CancellationToken stop)
     {
-        cursor = await RuleReview.RunAsync(host.Source.Session, context.Spec, cursor, stop).ConfigureAwait(false);
+        cursor = await RuleReview.RunAsync(host.Source.Session, context.Spec, cursor, host.From!.Start, stop)
+            .ConfigureAwait(false);
         SqlSession server = await SqlSession.OpenAsync(host.Source.Session.Options, stop).ConfigureAwait(false);
         var follower = new LogFollower(context, host, server, choice, cursor);
         try

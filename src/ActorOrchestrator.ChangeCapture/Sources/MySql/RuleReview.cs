@@ -12,7 +12,8 @@ namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 internal static class RuleReview
 {
     /// <exception cref="FeedException">AO-CAP-8205: after a gap in the log, a rule matches nothing.</exception>
-    public static async Task<Cursor> RunAsync(SqlSession server, FeedSpec spec, Cursor cursor, CancellationToken stop)
+    public static async Task<Cursor> RunAsync(
+        SqlSession server, FeedSpec spec, Cursor cursor, BinlogCheckpoint place, CancellationToken stop)
     {
         if (cursor.Lineage is not { } lineage)
         {
@@ -21,7 +22,9 @@ internal static class RuleReview
 
         ColumnMark[] former =
             [.. lineage.Marks.Where(mark => mark.Kind is MarkKind.Former && lineage.FormerUntil is null)];
-        if (former is [] && !lineage.HasGap && (!lineage.Seen.IsEmpty || lineage.Rules.IsEmpty))
+        bool needsAllTables = lineage.HasGap || (lineage.HasNewRules && spec.Debezium is not null);
+        bool isEdited = lineage.HasNewRules || (lineage.Seen.IsEmpty && !lineage.Rules.IsEmpty);
+        if (former is [] && !lineage.HasGap && !isEdited)
         {
             return cursor;
         }
@@ -29,7 +32,7 @@ internal static class RuleReview
         TableRule[] rules = [.. former.Concat(lineage.Rules).Select(mark => TableRule.Parse(mark.Table))];
         List<ChangeTable> tables = [];
         foreach ((QualifiedName name, _) in await server.TablesAsync(
-            name => spec.Filter.Passes(name) && (lineage.HasGap || rules.Any(rule => rule.Matches(name))), stop)
+            name => spec.Filter.Passes(name) && (needsAllTables || rules.Any(rule => rule.Matches(name))), stop)
             .ConfigureAwait(false))
         {
             if (await TableShape.ReadAsync(server, name, stop).ConfigureAwait(false) is { } shape)
@@ -45,7 +48,11 @@ internal static class RuleReview
             throw new FeedException(lost.Code, $"The feed may have skipped a rename. {lost.Reason}");
         }
 
-        var guard = new ColumnGuard(spec, lineage);
+        List<TableStep> undone = await new DefinitionReader(server, spec.Filter).StatementsAsync(place, stop)
+            .Where(ddl => !ddl.Head.MovesNothing).SelectMany(ddl => ddl.Steps().SelectMany(EarlierNames.Undo))
+            .ToListAsync(stop).ConfigureAwait(false);
+        var guard = new ColumnGuard(
+            spec, lineage with { Marks = [.. lineage.Marks, .. EarlierNames.Find(spec, tables, undone)] });
         guard.Review(tables);
         lineage = guard.Lineage!;
 
@@ -60,6 +67,7 @@ internal static class RuleReview
                     await LogPlaces.EndAsync(server, BinlogCheckpoint.Parse(cursor.Position!), stop)
                         .ConfigureAwait(false)),
                 HasGap = false,
+                HasNewRules = false,
             },
         };
     }
