@@ -12,9 +12,6 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
 {
     private const string Runtime = "win-x64";
 
-    // The demo is several processes that compile their code as they run, which is slow on a loaded machine.
-    private static readonly TimeSpan DemoPatience = 5 * RealTime.Patience;
-
     private static readonly string[] Tenants = [.. Enumerable.Range(1, 20).Select(number => $"tenant-{number:00}")];
 
     private string Ao => Path.Combine(feed.PublishAo(Runtime), "ao.exe");
@@ -81,9 +78,9 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
 
         await using ToolProcess dev =
             wine.Start(folder, Ao, "dev", "--once", "--rows", "50", "--dashboard", "0", "--insecure");
-        await Task.WhenAny(dev.ExitAsync(), RealTime.DelayAsync(DemoPatience));
+        await dev.EndAsync("the end of the demo");
 
-        Assert.True(dev is { HasExited: true, ExitCode: 0 }, dev.Output);
+        Assert.True(dev.ExitCode is 0, dev.Output);
     }
 
     [Fact]

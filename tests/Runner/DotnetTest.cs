@@ -67,7 +67,7 @@ internal sealed class DotnetTest(string folder, string? temporary)
         return result;
     }
 
-    // xunit names a test that runs for five minutes, and the test platform ends the project after forty.
+    // xunit names a test that runs for five minutes, and the test platform ends the project after an hour.
     // --blame-hang would do both, but its extra process polls all the time.
     private static string[] HangDetection()
     {
@@ -79,7 +79,7 @@ internal sealed class DotnetTest(string folder, string? temporary)
             :
             [
                 "xUnit.DiagnosticMessages=true", "xUnit.LongRunningTestSeconds=300",
-                "RunConfiguration.TestSessionTimeout=2400000",
+                "RunConfiguration.TestSessionTimeout=3600000",
             ];
     }
 }

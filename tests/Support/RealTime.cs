@@ -16,17 +16,7 @@ public static class RealTime
     /// <summary>Waits for a signal that must come.</summary>
     /// <param name="signal">What is waited for.</param>
     /// <param name="what">Says it in the message when it does not come.</param>
-    public static async Task Expect(Task signal, string what)
-    {
-        try
-        {
-            await signal.WaitAsync(Patience, Clock);
-        }
-        catch (TimeoutException hang) when (!signal.IsCompleted)
-        {
-            throw new TimeoutException($"Not within {Patience}: {what}.", hang);
-        }
-    }
+    public static Task Expect(Task signal, string what) => Expect(signal, what, Patience);
 
     /// <inheritdoc cref="Expect(Task, string)"/>
     public static async Task<T> Expect<T>(Task<T> signal, string what)
@@ -76,6 +66,18 @@ public static class RealTime
 
     /// <summary>Lets a fault last. Everything else waits for a condition.</summary>
     public static Task DelayAsync(TimeSpan time) => Task.Delay(time, Clock);
+
+    internal static async Task Expect(Task signal, string what, TimeSpan patience)
+    {
+        try
+        {
+            await signal.WaitAsync(patience, Clock);
+        }
+        catch (TimeoutException hang) when (!signal.IsCompleted)
+        {
+            throw new TimeoutException($"Not within {patience}: {what}.", hang);
+        }
+    }
 
     internal static async Task Eventually(Func<Task> assertion, TimeSpan patience)
     {

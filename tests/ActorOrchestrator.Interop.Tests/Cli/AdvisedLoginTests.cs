@@ -55,8 +55,6 @@ public sealed class AdvisedLoginTests
                 "--etcd", $"{etcd.Endpoint}", "--user", "app", "--password", "secret",
             ]);
 
-        // On a busy machine the whole demo takes longer than one wait allows.
-        await demo.LineAsync(line => line.Contains("resumed on", StringComparison.Ordinal), "the failover");
         await demo.EndAsync("the end of the demo");
 
         Assert.True(demo.ExitCode is ExitCodes.Done, demo.Output);

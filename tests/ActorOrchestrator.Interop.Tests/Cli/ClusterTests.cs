@@ -50,8 +50,7 @@ public sealed class ClusterTests : IDisposable
     {
         await using ToolProcess dev = Dev("--once --etcd embedded --etcd-members 3 --nodes 3 --rows 20 -o json");
 
-        // Dozens of DDLs, each agreed on by three processes: on a busy machine that takes its time.
-        await dev.ExitAsync().WaitAsync(RealTime.Patience * 5, RealTime.Clock);
+        await dev.EndAsync("the end of the demo");
 
         Assert.True(dev.ExitCode == ExitCodes.Done, dev.Output);
         JsonNode done = JsonNode.Parse(dev.Output)!;

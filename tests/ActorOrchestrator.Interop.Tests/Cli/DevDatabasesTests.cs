@@ -41,7 +41,7 @@ public sealed class DevDatabasesTests : IDisposable
         string script =
             $"""cd "$1" && TMPDIR=$PWD {variables} exec "$0" dev --databases mariadb --once --nodes 2 --rows 50""";
         await using var dev = ToolProcess.Start("/bin/sh", ["-c", script, AoNode.Ao, _folder.FullName]);
-        await dev.ExitAsync().WaitAsync(RealTime.Patience * 5, RealTime.Clock);
+        await dev.EndAsync("the end of the demo");
 
         Assert.True(dev.ExitCode == exitCode, dev.Output);
         Assert.Empty(_folder.GetDirectories("ao-*"));

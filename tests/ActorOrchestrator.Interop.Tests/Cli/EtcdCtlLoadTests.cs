@@ -14,7 +14,7 @@ public sealed class EtcdCtlLoadTests
         await using ServerProcess server = await ServerProcess.StartAsync(new() { Binary = EtcdBinary.Embedded });
         await using ToolProcess check = new EtcdCtl(server).Start("check", "perf");
 
-        await check.ExitAsync().WaitAsync(RealTime.Patience * 3, RealTime.Clock);
+        await check.EndAsync("the end of the check");
 
         Assert.Contains("Throughput", check.Output, StringComparison.Ordinal);
         Assert.Contains("Slowest request", check.Output, StringComparison.Ordinal);

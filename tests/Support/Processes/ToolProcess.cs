@@ -7,6 +7,9 @@ public sealed class ToolProcess : IAsyncDisposable
 {
     private const int LinesKept = 400;
 
+    // A program such as the demo goes through many waits, in processes that compile their code as they run.
+    private static readonly TimeSpan Patience = 5 * RealTime.Patience;
+
     private readonly Process _process;
     private readonly Lock _gate = new();
     private readonly Queue<string> _lines = new();
@@ -154,7 +157,7 @@ public sealed class ToolProcess : IAsyncDisposable
     {
         try
         {
-            await RealTime.Expect(signal, what);
+            await RealTime.Expect(signal, what, Patience);
         }
         catch (TimeoutException hang)
         {
