@@ -93,6 +93,8 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             string name = topology.MayBeReplica(server) ? $"{server.Name} (a replica)" : server.Name;
             sentences.AddRange(await new PrivilegedConnections(server, name, ownUsers, isWritten)
                 .DescribeAsync(task.Time, stop).ConfigureAwait(false));
+            sentences.AddRange(
+                await new PrivilegedDefiners(server, name, ownUsers).DescribeAsync(stop).ConfigureAwait(false));
         }
 
         return [.. sentences];

@@ -28,7 +28,7 @@ internal static class Shop
             SET NEW.name = CONCAT(NEW.name, '1');
         CREATE TRIGGER gone AFTER DELETE ON customers FOR EACH ROW INSERT audit VALUES (CONCAT('gone; ', OLD.name));
         CREATE EVENT tidy ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DO DELETE FROM audit;
-        CREATE PROCEDURE buy(who INT, cents INT) BEGIN
+        CREATE PROCEDURE buy(who INT, cents INT) SQL SECURITY INVOKER BEGIN
             INSERT orders (customer) VALUES (who);
             INSERT items VALUES (LAST_INSERT_ID(), 1, cents), (LAST_INSERT_ID(), 2, 1);
             INSERT reviews (customer) VALUES (who);
