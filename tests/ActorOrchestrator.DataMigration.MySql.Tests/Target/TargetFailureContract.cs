@@ -24,7 +24,7 @@ public sealed class TargetFailureContract(TargetFailureContract.Unfriendly fixtu
     [Theory]
     [InlineData("REVOKE INSERT ON t FROM $", "GRANT INSERT ON t TO $", "AO-TGT-4703", "GRANT", false)]
     [InlineData("SET GLOBAL read_only=1", "SET GLOBAL read_only=0", "AO-TGT-4705", "read_only = 0", true)]
-    [InlineData("RENAME TABLE t TO u", "RENAME TABLE u TO t", "AO-TGT-4713", "does not exist", false)]
+    [InlineData("RENAME TABLE t TO u", "RENAME TABLE u TO t", "AO-TGT-4713", ".t, or restore it", false)]
     [InlineData("ALTER TABLE t ENGINE=MyISAM", "ALTER TABLE t ENGINE=InnoDB", "AO-TGT-4713", "InnoDB", false)]
     public async Task A_failure_says_what_to_type(string harm, string repair, string code, string text, bool isPassing)
     {

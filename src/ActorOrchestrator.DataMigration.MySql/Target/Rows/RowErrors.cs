@@ -87,10 +87,12 @@ internal static class RowErrors
         + $"{string.Join(", ", row.Kind.KeyNames.Select(Quoted.Write))}, and the binlog has no other old values. Set "
         + $"binlog_row_image = FULL upstream, and copy the table again with {Remedy.Copy(row.Kind.Target)}.");
 
-    public static RunnerException NoTable(Exception cause) => new(
+    /// <param name="asked">The tables of one request. Of several, only the server's text says which is missing.</param>
+    /// <param name="cause">The server's error.</param>
+    public static RunnerException NoTable(TableName[] asked, Exception cause) => new(
         "AO-TGT-4713",
         $"A migrated table does not exist on the target: {Said(cause)}. Copy it again with "
-        + $"ao task copy <task> TABLE, or restore it, {Resume}",
+        + $"{(asked is [var only] ? Remedy.Copy(only) : "ao task copy <task> TABLE")}, or restore it, {Resume}",
         cause: cause);
 
     public static RunnerException NoTransactions(TableName table) => new(

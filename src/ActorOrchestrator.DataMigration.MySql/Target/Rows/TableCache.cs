@@ -116,7 +116,7 @@ internal sealed class TableCache(TimeProvider time)
         }
         catch (BinlogException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
         {
-            throw RowErrors.NoTable(failure);
+            throw RowErrors.NoTable(names, failure);
         }
 
         foreach ((TableName name, Answer[] own) in names.Zip(answers.Chunk(TableDescription.QueryCount)))
