@@ -112,7 +112,7 @@ public sealed class OutageTests
         (_, said) = await site.RunAsync("dm", "status", "-o", "plain");
         Assert.Contains("\teast\tpaused\t", said, StringComparison.Ordinal);
         (_, said) = await site.RunAsync("task", "pause", "orders", "--dry-run");
-        Assert.Contains("has failed, and stays stopped", said, StringComparison.Ordinal);
+        Assert.Contains("has failed, and is paused", said, StringComparison.Ordinal);
 
         site.AnswerHookWith(HttpStatusCode.OK);
         await site.Target.ExecuteAsync("DELETE FROM shop.t WHERE id = 3");

@@ -77,13 +77,17 @@ internal sealed class StatementChange : ChangeVerb
             new(command, $"statement of {source} at {position}", _effect)
             {
                 Asks = true,
-                WaitsFor = later => SubtaskOf(later, task, source) is var subtask
-                    && subtask.Statement.Equals(position, StringComparison.Ordinal)
-                        ? $"It still blocks {task} on {source}: {subtask.Reason}"
-                        : null,
+                WaitsFor = later =>
+                    MissingOf(SubtaskOf(picture, task, source), SubtaskOf(later, task, source), position),
             },
         ];
     }
+
+    private static string? MissingOf(SubtaskView before, SubtaskView now, string position) =>
+        Recovery.MissingOf(before, now)
+        ?? (now.Statement.Equals(position, StringComparison.Ordinal)
+            ? $"Task {now.Config.Task} is still at the statement on {now.Config.Source}."
+            : null);
 
     private static SubtaskView SubtaskOf(MigrationPicture picture, string task, string source) =>
         Lookups.Find(picture.Task(task).Subtasks, one => one.Config.Source, source, "source");

@@ -47,9 +47,9 @@ internal sealed class TaskStage : ChangeVerb
         MigrationCommand command = _stage is Stage.Stopped
             ? new MigrationCommand.StopTask(task) { Sources = sources }
             : new MigrationCommand.SetTaskStage(task, _stage) { Sources = sources };
-        bool staysFailed = _stage is Stage.Paused
+        bool pausesFailed = _stage is Stage.Paused
             && SubtasksOf(picture, task, sources).Any(one => one.Health is HealthState.Failed);
-        string effect = staysFailed ? "has failed, and stays stopped until it is resumed" : _effect;
+        string effect = pausesFailed ? $"has failed, and {_effect}" : _effect;
         return
         [
             new(command, $"task {task}{where}", effect)
@@ -85,37 +85,17 @@ internal sealed class TaskStage : ChangeVerb
     {
         // A task that has stopped is gone.
         SubtaskView[] subtasks = SubtasksOf(picture, task, sources);
-        string? stuck =
-            _stage is Stage.Running && subtasks is not [] ? NotPastError(before.Task(task), subtasks) : null;
+        string?[] stuck = _stage is Stage.Running
+            ?
+            [
+                .. SubtasksOf(before, task, sources).Join(
+                    subtasks, one => one.Config.Source, one => one.Config.Source, Recovery.MissingOf,
+                    StringComparer.Ordinal),
+            ]
+            : [];
         return Array.Find(subtasks, one => one.Stage != _stage && one.Stage is not Stage.Finished) is { } slow
             ? $"Task {task} is still {Values.Word(slow.Stage)} on {slow.Config.Source}"
                 + (slow.IsHeld ? $": it is {slow.Reason}." : ".")
-            : stuck;
-    }
-
-    /// <summary>A subtask that meets its error again runs for a moment first, so running does not tell yet.</summary>
-    /// <exception cref="CliException">One has failed again.</exception>
-    private static string? NotPastError(TaskView before, SubtaskView[] subtasks)
-    {
-        string? missing = null;
-        foreach ((SubtaskView old, SubtaskView now) in before.Subtasks.Where(one => one.Health is HealthState.Failed)
-            .Join(
-                subtasks, one => one.Config.Source, one => one.Config.Source, (old, now) => (old, now),
-                StringComparer.Ordinal))
-        {
-            // Until its worker acts, its report still has the failure that it was resumed from.
-            if (now is { Health: HealthState.Failed, Code: not "" } && now.Since != old.Since)
-            {
-                throw new CliException(
-                    Refusal.Of(now.Code, now.Reason, [$"It has failed again on source {now.Config.Source}."]));
-            }
-
-            if (now is { Health: HealthState.Normal, Unit: "sync", Percent: not 100 } && now.Events <= old.Events)
-            {
-                missing = $"Task {before.Name} is not past its error on {now.Config.Source} yet.";
-            }
-        }
-
-        return missing;
+            : Array.Find(stuck, text => text is not null);
     }
 }

@@ -13,23 +13,27 @@ internal sealed class PlayedLeader(ModelEtcd store, Func<MigrationCommand, Answe
     public DmKeys Keys { get; } = DmKeys.Of("default");
 
     /// <summary>Writes values as master and workers do.</summary>
-    public void Put<TId, T>(KeyFamily<TId, T> family, params ReadOnlySpan<(TId Id, T Value)> values)
+    public void Put<TId, T>(KeyFamily<TId, T> family, params (TId Id, T Value)[] values)
+        where TId : notnull, ISpanParsable<TId>
+        where T : Stored => store.Time.Run(() => PutAsync(family, values));
+
+    /// <summary>The same while a command runs.</summary>
+    public async Task PutAsync<TId, T>(KeyFamily<TId, T> family, params (TId Id, T Value)[] values)
         where TId : notnull, ISpanParsable<TId>
         where T : Stored
     {
-        Op[] writes = [.. values.ToArray().Select(one => new Op(family.At(one.Id).Key.Bytes, Write(one.Value)))];
-        store.Time.Run(async () =>
+        await using IEtcdClient etcd = store.CreateClient("master");
+        foreach ((TId id, T value) in values)
         {
-            await using IEtcdClient etcd = store.CreateClient("master");
-            foreach (Op write in writes)
-            {
-                await etcd.Kv.PutAsync(new PutRequest { Key = write.Key, Value = write.Value });
-            }
-        });
+            await etcd.Kv.PutAsync(new PutRequest { Key = family.At(id).Key.Bytes, Value = Write(value) });
+        }
     }
 
     /// <summary>Answers each command, until it is disposed.</summary>
-    public IAsyncDisposable Lead() => new Tenure(store.CreateClient("leader"), Keys, answer);
+    public IAsyncDisposable Lead() => Lead(() => Task.CompletedTask);
+
+    /// <summary>The same, with what the cluster does after each answer.</summary>
+    public IAsyncDisposable Lead(Func<Task> effect) => new Tenure(store.CreateClient("leader"), Keys, answer, effect);
 
     private static ByteString Write<T>(T value)
         where T : Stored
@@ -42,19 +46,17 @@ internal sealed class PlayedLeader(ModelEtcd store, Func<MigrationCommand, Answe
     private static StoredCodec<T> CodecOf<T>()
         where T : Stored => new((JsonTypeInfo<T>)DmJson.Default.GetTypeInfo(typeof(T))!);
 
-    private readonly record struct Op(ByteString Key, ByteString Value);
-
     private sealed class Tenure : IAsyncDisposable
     {
         private readonly IEtcdClient _etcd;
         private readonly IEtcdWatcher _watcher;
         private readonly Task _work;
 
-        public Tenure(IEtcdClient etcd, DmKeys keys, Func<MigrationCommand, AnswerRecord> answer)
+        public Tenure(IEtcdClient etcd, DmKeys keys, Func<MigrationCommand, AnswerRecord> answer, Func<Task> effect)
         {
             _etcd = etcd;
             _watcher = etcd.Watch.Open(new WatchSpec(keys.Work.Below("command").Range) { NoDelete = true });
-            _work = WorkAsync(answer);
+            _work = WorkAsync(answer, effect);
         }
 
         public async ValueTask DisposeAsync()
@@ -64,7 +66,7 @@ internal sealed class PlayedLeader(ModelEtcd store, Func<MigrationCommand, Answe
             await _etcd.DisposeAsync();
         }
 
-        private async Task WorkAsync(Func<MigrationCommand, AnswerRecord> answer)
+        private async Task WorkAsync(Func<MigrationCommand, AnswerRecord> answer, Func<Task> effect)
         {
             await foreach (WatchBatch batch in _watcher.ReadAllAsync())
             {
@@ -76,6 +78,7 @@ internal sealed class PlayedLeader(ModelEtcd store, Func<MigrationCommand, Answe
                         ByteString value = Write(command with { Answer = answer(command.Command) });
                         await _etcd.Kv.PutAsync(
                             new PutRequest { Key = asked.Key, Value = value, Lease = asked.Lease });
+                        await effect();
                     }
                 }
             }
