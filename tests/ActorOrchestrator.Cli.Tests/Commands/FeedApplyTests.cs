@@ -30,6 +30,23 @@ public sealed class FeedApplyTests : IDisposable
     }
 
     [Fact]
+    public void A_feed_whose_password_only_the_captures_have_is_not_called_invalid()
+    {
+        var ao = new AoOnModel { Folder = _folder.FullName, Width = 200 };
+        File.WriteAllText(Path.Combine(_folder.FullName, "f.yaml"), """
+            name: f
+            source: { type: mysql, hosts: '127.0.0.1:3306', user: cdc, password: '${env:UNSET}' }
+            tables: [shop.*]
+            sink: { type: file, folder: out }
+            """);
+
+        AoOnModel.Result result = ao.Run("feed", "apply", "f.yaml");
+
+        Assert.Matches("^The rules of f were not compared .*UNSET", result.Error);
+        Assert.DoesNotContain("invalid", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Waiting_for_a_feed_that_nobody_runs_ends_with_the_reason()
     {
         var ao = new AoOnModel { Folder = _folder.FullName, Width = 200 };

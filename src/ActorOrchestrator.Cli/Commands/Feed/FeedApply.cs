@@ -127,7 +127,10 @@ internal sealed class FeedApply : FeedVerb
         catch (Exception failure) when (failure is FeedException or OperationCanceledException
             && !stop.IsCancellationRequested)
         {
-            string why = (failure as FeedException)?.Finding.Reason ?? "The source has not answered in time.";
+            // The file was read already, so details are about secrets that only the captures may have.
+            string why = failure is FeedException known
+                ? string.Join(' ', known.Details.DefaultIfEmpty(known.Reason))
+                : "The source has not answered in time.";
             Tell([$"The rules of {feed.Name} were not compared with its source. {why}"]);
         }
 
