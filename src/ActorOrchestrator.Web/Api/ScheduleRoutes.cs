@@ -12,16 +12,34 @@ internal static class ScheduleRoutes
 
     public static void Map(RouteGroupBuilder schedules)
     {
-        schedules.MapGet("", ListAsync).WithSummary("All schedules, with their next runs and their histories.");
+        schedules.MapGet("", ListAsync).WithSummary("The schedules, with their next runs and their histories.");
+        schedules.MapGet("/{schedule}", ShowAsync).WithSummary("One schedule.");
         schedules.MapPost("/{schedule}/{order}", CommandAsync)
             .WithSummary("Runs, pauses or resumes a schedule, or retries a failed run.");
         schedules.MapDelete("/{schedule}", DeleteAsync).WithSummary("Deletes a schedule with its history.");
     }
 
-    private static async Task<ImmutableArray<ScheduleInfo>> ListAsync([AsParameters] ClusterCall call)
+    private static async Task<ImmutableArray<ScheduleInfo>> ListAsync(
+        [AsParameters] ClusterCall call, [AsParameters] Paging page)
     {
         ScheduleClient client = (await call.SubjectAsync()).Schedules();
-        return [.. (await client.ListAsync(call.Aborted())).Select(ScheduleInfo.Of)];
+        return page.Of(
+            (await client.ListAsync(call.Aborted())).Select(ScheduleInfo.Of),
+            one => [one.Name, one.State, one.Expression, one.TimeZone, one.Member, LastRunOf(one)],
+            one => one.State is SchedulePhase.Failed or SchedulePhase.Stuck or SchedulePhase.Retrying
+                || LastRunOf(one) is SchedulePhase.Retrying or ScheduleRunOutcome.Failed ? 0 : 1);
+    }
+
+    /// <summary>The word in the page's column "Last run".</summary>
+    private static Enum? LastRunOf(ScheduleInfo schedule) => schedule.FailingSince is not null
+        ? SchedulePhase.Retrying
+        : schedule.History.FirstOrDefault(run => run.Outcome is not ScheduleRunOutcome.Skipped)?.Outcome;
+
+    private static async Task<ScheduleInfo> ShowAsync([AsParameters] ClusterCall call, string schedule)
+    {
+        ScheduleClient client = (await call.SubjectAsync()).Schedules();
+        return ScheduleInfo.Of(
+            await client.GetStatusAsync(schedule, call.Aborted()) ?? throw ApiException.Missing("schedule", schedule));
     }
 
     private static async Task<NodeAnswer> CommandAsync(

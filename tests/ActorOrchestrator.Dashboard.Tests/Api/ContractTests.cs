@@ -37,10 +37,11 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(37, reads.Length);
+        Assert.Equal(38, reads.Length);
 
-        // This cluster has no entities. EntityTests checks their routes.
-        foreach ((string path, JsonNode get) in reads.Where(read => !read.Path.Contains("/entities/")))
+        // This cluster has no entities or schedules. EntityTests and InboxTests check their routes.
+        foreach ((string path, JsonNode get) in
+            reads.Where(read => !read.Path.Contains("/entities/") && !read.Path.Contains("/schedules/")))
         {
             string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{feed}", "audit")
                 .Replace("{code}", "AO-API-9501");

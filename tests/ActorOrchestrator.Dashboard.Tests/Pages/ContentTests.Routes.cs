@@ -29,7 +29,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(71);
+        await Assertions.Expect(routes).ToHaveCountAsync(72);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())
@@ -54,7 +54,7 @@ public sealed partial class ContentTests
                 "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400",
                 "entities/backlog?kind=tenants 404", "entities/ids?kind=tenants 404",
                 "entities/status?kind=tenants&id=acme 404", "entities?kind=tenants&id=acme&dryRun=true 404",
-                "operations/none/cancel?dryRun=true 409", "schedules/none/run?dryRun=true 404",
+                "operations/none/cancel?dryRun=true 409", "schedules/none 404", "schedules/none/run?dryRun=true 404",
                 "schedules/none?dryRun=true 404", "sources/east?dryRun=true 400", "sources/east?dryRun=true 409",
                 "sources?dryRun=true 400", "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",
             ],

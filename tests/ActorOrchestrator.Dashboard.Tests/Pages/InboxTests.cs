@@ -109,6 +109,17 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     }
 
     [Fact]
+    public async Task The_server_searches_the_schedules_and_an_open_one_need_not_be_on_the_page()
+    {
+        await using Tab tab = await browser.OpenAsync(bank.Dashboard, "schedules?schedule=report&q=berlin");
+
+        await Expect(tab.Rows("Schedules")).ToHaveCountAsync(1);
+        await Expect(tab.Button("Delete report")).ToBeVisibleAsync();
+        Assert.Equal("export", (await bank.Dashboard.GetAsync("schedules?search=berlin&limit=5")).Rows("name"));
+        Assert.Equal("report", (await bank.Dashboard.GetAsync("schedules?offset=1")).Rows("name").Split(',')[0]);
+    }
+
+    [Fact]
     public async Task A_schedule_is_paused_resumed_and_run_from_its_page()
     {
         await using Tab tab = await browser.OpenAsync(bank.Dashboard, "schedules?schedule=report");

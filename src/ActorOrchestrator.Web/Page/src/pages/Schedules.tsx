@@ -5,6 +5,7 @@ import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { count, duration, utc } from '../parts/format'
 import { Mark, type Tone } from '../parts/Mark'
+import { Paged } from '../parts/Paged'
 import { StackTrace } from '../parts/StackTrace'
 import { Table } from '../parts/Table'
 import { Ago, When } from '../parts/Time'
@@ -40,15 +41,11 @@ const detailsOf = ({ isManual, attempts, skipped, error }: ScheduleRunInfo) =>
 export function Schedules() {
   const chosen = parameter('schedule')
   return (
-    <Loaded live={useLive<ScheduleInfo[]>('schedules')}>
-      {(schedules) => (
-        <>
-          {schedules
-            .filter(({ name }) => name === chosen)
-            .map((schedule) => (
-              <Detail key={schedule.name} schedule={schedule} />
-            ))}
-          <Card title="Schedules">
+    <>
+      {chosen && <Chosen key={chosen} name={chosen} />}
+      <Card title="Schedules">
+        <Paged<ScheduleInfo[]> route="schedules">
+          {(schedules) => (
             <Table
               label="Schedules"
               rows={schedules}
@@ -77,12 +74,16 @@ export function Schedules() {
               ]}
               commands={(one) => <Orders schedule={one} />}
             />
-          </Card>
-        </>
-      )}
-    </Loaded>
+          )}
+        </Paged>
+      </Card>
+    </>
   )
 }
+
+const Chosen = ({ name }: { name: string }) => (
+  <Loaded live={useLive<ScheduleInfo>(routeOf(name))}>{(schedule) => <Detail schedule={schedule} />}</Loaded>
+)
 
 const LastRun = ({ run }: { run?: ScheduleRunInfo }) =>
   run ? (
