@@ -1,4 +1,5 @@
 using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.States;
 
 namespace ActorOrchestrator.Simulation.Tests.Entities;
 
@@ -41,6 +42,27 @@ public sealed class ErasureTests
         Assert.Equal(JobException.HandlerFailedCode, CodeOf(() => Echo(test, ann, Name, "failed")));
         await test.SkipAsync(TimeSpan.FromDays(2));
         Assert.Equal((0, ""), (test.Run(client => client.RetryDeadLettersAsync()), test.StateOf(ann)));
+    }
+
+    [Fact]
+    public async Task An_erasure_does_not_parse_the_pages_that_have_only_other_entities()
+    {
+        const int Others = 4_000;
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        await Task.WhenAll(
+            test.CallTogether(Enumerable.Range(0, Others).Select(i => ($"{i}", (object)new Append("x")))));
+        ErasureClient erasure = new EntityStoreClient(test.Jobs.Inboxes, EntityCluster.Kind).Erasure;
+        EraseWithoutPartition("warm-up");
+
+        // The simulation runs on this thread, and so the bytes include the copies that its etcd makes.
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        EraseWithoutPartition("7");
+        long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+
+        Assert.InRange(allocated / Others, 1, 280); // About 180 bytes for each id, and 380 if all pages are parsed.
+
+        void EraseWithoutPartition(string entity) =>
+            test.Cluster.Time.Run(() => erasure.EraseAsync(entity, () => Task.FromResult(true), default));
     }
 
     [Fact]

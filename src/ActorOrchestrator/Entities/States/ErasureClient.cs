@@ -78,7 +78,8 @@ internal sealed class ErasureClient(InboxClient inboxes, EntityStoreClient store
         await foreach (RangePage some in inboxes.Etcd.Kv.RangePagesAsync(keys.Pages, null, cancel)
             .ConfigureAwait(false))
         {
-            foreach (KeyValue page in some.Kvs)
+            // A partition has thousands of recent ids, and only a few of its pages have those of this entity.
+            foreach (KeyValue page in some.Kvs.Where(page => IdPage.MayHave(page.Value, tag)))
             {
                 if (IdKeys.TryParse(page.Key.ToStringUtf8(), out long until, out _))
                 {

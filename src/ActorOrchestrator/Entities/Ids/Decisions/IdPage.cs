@@ -29,6 +29,14 @@ internal static class IdPage
     /// <summary>Whether a reply costs more than a key of its own.</summary>
     public static bool IsLong(ByteString? reply) => reply is null || reply.Length > MaxInlineReply;
 
+    /// <summary>Searches the bytes without parsing them. False means that no id of the page has the tag.</summary>
+    public static bool MayHave(ByteString page, uint tag)
+    {
+        Span<byte> stored = stackalloc byte[sizeof(uint)];
+        BinaryPrimitives.WriteUInt32BigEndian(stored, tag);
+        return page.Span.IndexOf(stored) >= 0;
+    }
+
     public static ByteString WithoutRepliesOf(ByteString page, uint tag)
     {
         return Parse(page) is { } ids && ids.Exists(HasReply)
