@@ -10,6 +10,7 @@ namespace Benchmarks.Wide;
 internal static class EntityCosts
 {
     private const int Page = 100;
+    private const int ScanRounds = 9;
 
     public static async IAsyncEnumerable<ItemCost> OfCountAsync(int count)
     {
@@ -20,20 +21,20 @@ internal static class EntityCosts
         double put = await host.PutFloorAsync(count, Cart.OfBytes(0));
         double get = await CpuOfEachAsync(
             count, i => host.Etcd.Kv.GetAsync(KeyRange.Single(Store.Key("/floor/", i))).AsTask());
-        double scan = await CpuAsync(count, async () => Array.ForEach(
+        double scan = await ScanAsync(async () => Array.ForEach(
             [.. (await host.Etcd.Kv.GetAsync(KeyRange.Prefix("/floor/"))).Kvs],
             stored => JsonSerializer.Deserialize<Cart>(stored.Value.Span)));
 
         // The projection counts each new entity. It is paused for the other rows.
         await tally.AwaitAsync(count, () => EachAsync(count, i => carts[$"{i}"].CallAsync(new Add())));
-        double rebuild = await CpuAsync(
-            count, () => tally.AwaitAsync(count, () => carts.RebuildProjectionAsync(CountingProjection.Name)));
+        double rebuild = await ScanAsync(
+            () => tally.AwaitAsync(count, () => carts.RebuildProjectionAsync(CountingProjection.Name)));
         yield return new("projection: rebuild", CpuUnit, rebuild, scan, "range read and JSON");
         await new JobClient(host.Etcd, KeyPrefix.Of(Root)).PauseAsync(CountingProjection.Name, CountingProjection.Name);
 
-        double readAll = await CpuAsync(count, () => carts.ReadAllAsync().CountAsync().AsTask());
+        double readAll = await ScanAsync(() => carts.ReadAllAsync().CountAsync().AsTask());
         yield return new("ReadAllAsync", CpuUnit, readAll, scan, "range read and JSON");
-        yield return new("ListPageAsync, each id", CpuUnit, await CpuAsync(count, ListAsync), scan, "range read and JSON");
+        yield return new("ListPageAsync, each id", CpuUnit, await ScanAsync(ListAsync), scan, "range read and JSON");
         double read = await CpuOfEachAsync(count, i => carts[$"{i}"].GetStateAsync());
         yield return new("GetStateAsync", CpuUnit, read, get, "get");
         double watch = await CpuOfEachAsync(count, i => carts[$"{i}"].WatchAsync().FirstAsync().AsTask());
@@ -57,6 +58,10 @@ internal static class EntityCosts
         yield return new("RetryDeadLettersAsync, until handled", CpuUnit, retry, 2 * put, $"2 × {PutFloor}");
         yield return await WriteAsync("DeleteAsync", i => carts[$"new{i}"].DeleteAsync());
         yield return await WriteAsync("EraseAsync", i => carts[$"{i}"].EraseAsync());
+
+        // A scan takes milliseconds, so in a single round the background compilation can cost more than the scan.
+        async Task<double> ScanAsync(Func<Task> all) =>
+            (await Rounds.MediansAsync(ScanRounds, async () => [await CpuAsync(count, all)]))[0];
 
         async Task ListAsync()
         {
