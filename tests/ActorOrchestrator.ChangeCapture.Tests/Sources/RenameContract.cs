@@ -62,6 +62,29 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
         await FailureAsync(rig, "The feed may have skipped a rename.");
     }
 
+    [Theory]
+    [InlineData("w1", "ALTER TABLE a CHANGE phone city TEXT, CHANGE city phone TEXT", true)]
+    [InlineData("w2", "ALTER TABLE a CHANGE phone city TEXT, CHANGE city phone TEXT", false)]
+    [InlineData("w3", "ALTER TABLE a DROP city; ALTER TABLE a CHANGE phone city TEXT, ADD phone TEXT", true)]
+    public async Task A_protected_column_that_takes_a_known_name_in_a_gap_is_not_sent(
+        string db, string ddl, bool isSnapshot)
+    {
+        await Server.ExecuteAsync(
+            $"CREATE DATABASE {db}; CREATE TABLE {db}.a (id INT PRIMARY KEY, city TEXT, phone TEXT)");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(Server)}tables: [{db}.*]\ncolumns: [{{ table: {db}.a, mask: [phone] }}]");
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync($"USE {db}; {ddl}");
+        FeedStart start = isSnapshot ? FeedStart.Snapshot : FeedStart.After(await Rig.PositionAsync(Server));
+        await Server.ExecuteAsync($"INSERT {db}.a SET id = 1, city = 'secret'");
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, start);
+
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || rig.Consumer.Rows is not []);
+        Assert.StartsWith($"{db}.a would send city unmasked", feed.Reason, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task What_may_have_been_renamed_in_a_gap_of_the_log_is_not_sent_until_a_rule_names_it()
     {

@@ -146,18 +146,27 @@ internal sealed class MySqlSource : IChangeSource
         host => new DefinitionReader(host.Source.Session, _context.Spec.Filter).ReadSchemaAsync(host.From!.Start, stop),
         stop);
 
-    public Task<Cursor> PrepareAsync(Cursor former, Cursor next, bool hasNewPosition, CancellationToken stop)
+    public async Task<Cursor> PrepareAsync(Cursor former, Cursor next, bool hasNewPosition, CancellationToken stop)
     {
+        Task<Cursor> OnHostAsync(Func<StartPreparation, Task<Cursor>> step) =>
+            AtAsync(next, host => step(new StartPreparation(_context, host)), stop);
+
+        if (next.Lineage is { HasGap: true } && former.Position is { } left
+            && !left.Equals(next.Position, StringComparison.Ordinal))
+        {
+            next = await OnHostAsync(start => start.FollowSkippedAsync(former, next, stop)).ConfigureAwait(false);
+        }
+
         if (hasNewPosition)
         {
-            return AtAsync(next, host => new StartPreparation(_context, host).MoveAsync(former, next, stop), stop);
+            return await OnHostAsync(start => start.MoveAsync(former, next, stop)).ConfigureAwait(false);
         }
 
         // A snapshot does not replace the events that an outbox has deleted.
         SnapshotJob? joining = next.Snapshots.Skip(former.Snapshots.Length).FirstOrDefault(job => !job.Except.IsEmpty);
         return joining is null || next.Position is null || _context.Spec.HasOutbox
-            ? Task.FromResult(next)
-            : AtAsync(next, host => new StartPreparation(_context, host).JoinAsync(next, joining, stop), stop);
+            ? next
+            : await OnHostAsync(start => start.JoinAsync(next, joining, stop)).ConfigureAwait(false);
     }
 
     public async Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop)

@@ -20,6 +20,24 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
 
     private DefinitionTracker Tracker => DefinitionReader.TrackerOf(host.Source, context.Spec.Filter);
 
+    private DefinitionReader Reader => new(Server, context.Spec.Filter);
+
+    /// <summary>Follows the protected columns through as much of the skipped binlog as can be read.</summary>
+    public async Task<Cursor> FollowSkippedAsync(Cursor former, Cursor next, CancellationToken stop)
+    {
+        List<TableStep> steps = [];
+        await IfReadableAsync(former, ReadAsync, stop).ConfigureAwait(false);
+        return next with { Lineage = SkippedRenames.Follow(context.Spec, next.Lineage!, steps) };
+
+        async Task ReadAsync(BinlogCheckpoint from)
+        {
+            await foreach (LoggedDdl ddl in Reader.StatementsAsync(from, stop).ConfigureAwait(false))
+            {
+                steps.AddRange(ddl.Head.MovesNothing ? [] : ddl.Steps());
+            }
+        }
+    }
+
     /// <summary>Gives a cursor at a new position its definitions.</summary>
     public async Task<Cursor> MoveAsync(Cursor former, Cursor next, CancellationToken stop)
     {
@@ -114,25 +132,34 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
     /// <returns>Null if the server no longer has the binlog of the former checkpoint.</returns>
     private async Task<TableDefinitions?> CarryAsync(Cursor former, CancellationToken stop)
     {
-        if (former is not { Position: { } position, Definitions: { } known })
+        TableDefinitions? carried = null;
+        if (former is { Position: not null, Definitions: { } known })
         {
-            return null;
+            await IfReadableAsync(
+                former,
+                async from => carried = await Reader.MoveAsync(known, from, Place, Tracker, stop).ConfigureAwait(false),
+                stop).ConfigureAwait(false);
         }
 
+        return carried;
+    }
+
+    private async Task IfReadableAsync(Cursor former, Func<BinlogCheckpoint, Task> read, CancellationToken stop)
+    {
         try
         {
+            var place = BinlogCheckpoint.Parse(former.Position!);
             Resumption resumption = await new LogHistory(host.Source)
-                .ResumeAsync(BinlogCheckpoint.Parse(position), former.Server, LogProof.Parse(former.Proof), stop)
+                .ResumeAsync(place, former.Server, LogProof.Parse(former.Proof), stop)
                 .ConfigureAwait(false);
-            return resumption is Resumption.Continues from
-                ? await new DefinitionReader(Server, context.Spec.Filter)
-                    .MoveAsync(known, from.Start, Place, Tracker, stop).ConfigureAwait(false)
-                : null;
+            if (resumption is Resumption.Continues from)
+            {
+                await read(from.Start).ConfigureAwait(false);
+            }
         }
         catch (BinlogException failure) when (SourceFailures.Of(failure, Server.Options).IsFinal)
         {
             // A binlog that is purged or damaged there is a usual reason to choose another position.
-            return null;
         }
     }
 }
