@@ -5,24 +5,16 @@ using ActorOrchestrator.MySql.Connecting;
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
 /// <summary>Finds the events and routines of a server that <c>read_only</c> does not stop.</summary>
-/// <remarks>Triggers and views are harmless: the server refuses the statement before it changes to their definer.
-/// </remarks>
 /// <param name="server">To be closed.</param>
 /// <param name="name">Of the server, in the sentences.</param>
 /// <param name="ownUsers">Those of the task.</param>
-internal sealed partial class PrivilegedDefiners(SourceServer server, string name, string[] ownUsers)
+internal sealed class PrivilegedDefiners(SourceServer server, string name, string[] ownUsers)
 {
     private const int MaxShown = 10;
 
     private readonly PrivilegedAccounts _accounts = new(server);
 
     private ComparedServer Connection => server.Connection;
-
-    /// <summary>A word that begins a statement that may write. With a parenthesis, some are functions.</summary>
-    [GeneratedRegex(
-        @"\b((INSERT|REPLACE|TRUNCATE)\b(?!\s*\()|(UPDATE|DELETE|CREATE|ALTER|DROP|RENAME|CALL|EXECUTE)\b)",
-        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 10_000)]
-    private static partial Regex Write { get; }
 
     /// <returns>A sentence for each, with what to do.</returns>
     public async Task<List<string>> DescribeAsync(CancellationToken stop) =>
@@ -47,9 +39,9 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
             {
                 sentences.AddRange(definer.Select(one =>
                     $"The event {one} can write to {name} through read_only, because its definer {definer.Key} can. "
-                    + $"Give it a definer without {string.Join(" and ", server.ReadOnlyOverrides)} that the target "
-                    + $"has too: ALTER DEFINER = ACCOUNT EVENT {one} ENABLE; Do not disable an event that is to run "
-                    + "in the target."));
+                    + $"Give it a definer without {string.Join(" and ", server.ReadOnlyOverrides)} that has EVENT and "
+                    + "the privileges for its statements, also in the target: "
+                    + $"ALTER DEFINER = ACCOUNT EVENT {one} ENABLE; Do not disable an event that is to run there."));
             }
             else if (isPrivileged is null)
             {
@@ -66,13 +58,9 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
     /// application that connects for each request would go on writing after the cutover.</summary>
     private async Task<IEnumerable<string>> DescribeRoutinesAsync(CancellationToken stop)
     {
-        const string Lending = "SELECT DEFINER,ROUTINE_SCHEMA,ROUTINE_NAME,ROUTINE_DEFINITION "
-            + "FROM information_schema.ROUTINES WHERE SECURITY_TYPE='DEFINER' "
-            + "AND ROUTINE_SCHEMA NOT IN ('mysql','sys') ORDER BY 1,2,3";
-        List<string[]> routines = await Connection.QueryAsync(Lending, stop).ConfigureAwait(false);
-
-        // The text is empty if the account may not read it.
-        routines.RemoveAll(row => row[3] is not "" && !Write.IsMatch(row[3]));
+        // The server refuses a statement with a writing function or view before it changes to the definer.
+        List<SqlBody> routines = (await ReadWritingRoutinesAsync(stop).ConfigureAwait(false))
+            .FindAll(one => one is { Definer: not "", Type: not "FUNCTION" });
         if (routines is [])
         {
             return [];
@@ -82,7 +70,7 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
         {
             return
             [
-                $"The routine {new TableName(routines[0][1], routines[0][2])} may be able to write to {name} through "
+                $"The routine {routines[0].Name} may be able to write to {name} through "
                 + "read_only. To let the cutover read who may call it, run there: "
                 + await _accounts.ReadGrantAsync(stop).ConfigureAwait(false),
             ];
@@ -90,7 +78,7 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
 
         List<string> sentences = [];
         foreach (IGrouping<string, TableName> definer in
-            routines.GroupBy(row => row[0], row => new TableName(row[1], row[2]), StringComparer.Ordinal))
+            routines.GroupBy(one => one.Definer, one => one.Name, StringComparer.Ordinal))
         {
             if (await _accounts.IsPrivilegedDefinerAsync(definer.Key, stop).ConfigureAwait(false) is not false)
             {
@@ -98,7 +86,7 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
                     from routine in definer
                     let caller = callers.Find(one => one.MayCall(routine))
                     where caller is not null
-                    select $"The routine {routine} can write to {name} through read_only, because its definer "
+                    select $"The routine {routine} may write to {name} through read_only: its definer "
                         + $"{definer.Key} can, and {caller.User} may call it. Create it again with a definer without "
                         + $"{string.Join(" and ", server.ReadOnlyOverrides)} that the target has too, or with SQL "
                         + "SECURITY INVOKER if its callers may write to its tables.");
@@ -106,6 +94,24 @@ internal sealed partial class PrivilegedDefiners(SourceServer server, string nam
         }
 
         return sentences.Take(MaxShown);
+    }
+
+    private async Task<List<SqlBody>> ReadWritingRoutinesAsync(CancellationToken stop)
+    {
+        const string Routines = "SELECT ROUTINE_TYPE,ROUTINE_SCHEMA,ROUTINE_NAME,ROUTINE_DEFINITION,"
+            + "IF(SECURITY_TYPE='DEFINER',DEFINER,'') FROM information_schema.ROUTINES "
+            + "WHERE ROUTINE_SCHEMA NOT IN ('mysql','sys') ORDER BY 2,3";
+        const string Views = "SELECT 'VIEW',TABLE_SCHEMA,TABLE_NAME,VIEW_DEFINITION,'' FROM information_schema.VIEWS "
+            + "WHERE TABLE_SCHEMA NOT IN ('mysql','sys')";
+        List<SqlBody> routines = await ReadAsync(Routines).ConfigureAwait(false);
+
+        // A view writes only through a function.
+        bool needsViews = routines.Exists(one => !one.IsProcedure && WritingPrograms.Writes(one));
+        return [.. WritingPrograms.Among(routines, needsViews ? await ReadAsync(Views).ConfigureAwait(false) : [])];
+
+        async Task<List<SqlBody>> ReadAsync(string sql) =>
+            (await Connection.QueryAsync(sql, stop).ConfigureAwait(false))
+            .ConvertAll(row => new SqlBody(row[0], new TableName(row[1], row[2]), row[3], row[4]));
     }
 
     /// <summary>The grants of EXECUTE to those whom <c>read_only</c> is meant to stop.</summary>

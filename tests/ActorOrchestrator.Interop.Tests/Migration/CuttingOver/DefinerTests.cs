@@ -29,7 +29,7 @@ public sealed class DefinerTests
         MigrationException refused = await Assert.ThrowsAsync<MigrationException>(() => cutover.RunAsync());
 
         Assert.Matches(
-            "^The routine `shop`.`place` can write.* app may call it", Assert.Single(refused.Details.SkipLast(1)));
+            "^The routine `shop`.`place` may write.* app may call it", Assert.Single(refused.Details.SkipLast(1)));
         await source.ExecuteAsync("ALTER PROCEDURE shop.place SQL SECURITY INVOKER");
         await cutover.RunAsync();
         await using MySqlConnection app = await ConnectAppAsync(source);
@@ -68,6 +68,35 @@ public sealed class DefinerTests
 
         async Task<string[]> FoundAsync() =>
             [.. (await definers.DescribeAsync(CancellationToken.None)).Select(sentence => sentence.Split(' ')[2])];
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_procedure_that_writes_through_a_function_counts_but_the_function_alone_does_not(bool isMariaDb)
+    {
+        await using LocalServer server = await Databases.StartAsync(isMariaDb ? ServerKind.MariaDb : ServerKind.MySql);
+        await server.ExecuteAsync($"""
+            {Shop}; {AppOn(server)}; GRANT ALL ON shop.* TO app;
+            CREATE FUNCTION next_id() RETURNS INT DETERMINISTIC
+                BEGIN INSERT orders VALUES (CONNECTION_ID()); RETURN 1; END;
+            CREATE VIEW fresh AS SELECT next_id() id;
+            CREATE PROCEDURE direct() SELECT Next_Id();
+            CREATE PROCEDURE viewing() SELECT * FROM fresh;
+            CREATE PROCEDURE reading() SELECT * FROM orders;
+            SET GLOBAL read_only = 1
+            """);
+        await using ComparedServer connection = await OpenAsync(server);
+
+        List<string> found = await new PrivilegedDefiners(SourceOf(server, connection), "the source", ["ao"])
+            .DescribeAsync(CancellationToken.None);
+
+        Assert.Equal(["`shop`.`direct`", "`shop`.`viewing`"], found.Select(sentence => sentence.Split(' ')[2]));
+        await using MySqlConnection app = await ConnectAppAsync(server);
+        Assert.All(["SELECT next_id()", "DO next_id()", "SET @id = next_id()", "SELECT * FROM fresh"], sql =>
+            Assert.Equal(
+                MySqlErrorCode.OptionPreventsStatement,
+                Assert.Throws<MySqlException>(() => AtStep.Execute(app, sql)).ErrorCode));
     }
 
     [Fact]
