@@ -14,7 +14,7 @@ internal static class SchemaCatalogue
         new("AO-DDL-5152", "A table is dropped during its online schema change.",
             "pt-online-schema-change does this with drop_swap, and the rows then live on in the ghost table.",
             "For drop_swap run ao dm statement skip; else replace the statement with itself."),
-        new("AO-DDL-5153", "A replacement would leave the table with different columns than the source's table.",
+        new("AO-DDL-5153", "A replacement is about another table, or leads to other columns than the source's.",
             "A binlog identifies columns by position, so the tracked table must have the same ones in order.",
             "Give a replacement with the same columns in the same order, or change the target by hand and skip it."),
         new("AO-DDL-5154", "A new or changed column would have different values in the target than in the source.",

@@ -27,7 +27,9 @@ internal sealed class DdlSieve(
         if (replacement is { Length: > 0 })
         {
             DdlSession? session = next.Session is { } own ? own with { SqlMode = 0 } : null;
-            LoggedDdl typed = state.Memory.Place(new WrittenDdl(replacement, next.Schema, session), next.End);
+            string schema = next.Schema is "" && logged.Head.Tables is [var first, ..] ? first.Schema : next.Schema;
+            LoggedDdl typed = state.Memory.Place(new WrittenDdl(replacement, schema, session), next.End);
+            RefuseStray(logged, typed);
             Tracking.CheckReplacement(state, logged, typed);
             return Filtered(state, typed);
         }
@@ -72,6 +74,20 @@ internal sealed class DdlSieve(
         DdlKind.RenameTable => EventKinds.RenameTable,
         _ => EventKinds.AlterTable,
     };
+
+    /// <summary>A replacement for a table that is not moved would silently act as a skip.</summary>
+    private void RefuseStray(LoggedDdl logged, LoggedDdl replacement)
+    {
+        bool IsMoved(LoggedDdl ddl) => ddl.Head.Tables.Any(table => route(table) is not null);
+
+        if (replacement.Head.Tables is [var stray, ..] && !IsMoved(replacement) && IsMoved(logged))
+        {
+            throw logged.Refused(
+                "AO-DDL-5153",
+                $"The replacement is about {(TableName)stray}, which the task does not migrate. Use the table's schema "
+                + "and name in the source.");
+        }
+    }
 
     /// <summary>What the parts of an ALTER TABLE are depends on their table, so they are judged with it.</summary>
     private void RefuseForbidden(Sifted sifted)

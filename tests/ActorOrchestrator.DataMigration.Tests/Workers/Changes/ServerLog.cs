@@ -30,6 +30,9 @@ internal sealed class ServerLog
 
     public SubtaskConfig Config { get; set; }
 
+    /// <summary>The default schema of the statements.</summary>
+    public string Used { get; init; } = "up";
+
     public DdlSession Session { get; set; } =
         new() { ServerCollation = "greek_bin", Utf8Collation = "utf8mb4_0900_ai_ci" };
 
@@ -69,7 +72,7 @@ internal sealed class ServerLog
         {
             SyncStep step = Core.Next(state, new LogEvent.Ddl(At(at), At(at + 1), 0, _log[(int)at])
             {
-                Schema = "up",
+                Schema = Used,
                 Session = Session,
             });
             Store(step);

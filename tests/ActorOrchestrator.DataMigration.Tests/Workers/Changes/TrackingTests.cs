@@ -61,6 +61,19 @@ public sealed class TrackingTests
         Assert.Equal(DdlKind.CreateTable, Assert.Single(log.Steps).Kind);
     }
 
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("other", "AO-DDL-5153")]
+    public void A_replacement_without_a_schema_is_executed_or_refused(string used, string? code)
+    {
+        var log = new ServerLog { Used = used };
+        log.Replace(log.Stop("alter table up.t1 frobnicate"), "alter table t1 add key k (a)");
+
+        Exception? refusal = Record.Exception(() => log.Run());
+
+        Assert.Equal((code, code is null ? 1 : 0), ((refusal as RunnerException)?.Code, log.Steps.Count));
+    }
+
     [Fact]
     public void A_replacement_cannot_misplace_columns_and_a_skip_does_not()
     {
