@@ -72,19 +72,20 @@ internal sealed class StatementChange : ChangeVerb
         (string task, string source) = (call.Arguments.GetRequiredValue(_task), _places.Read(call.Arguments)[0]!);
         string position = call.Arguments.GetValue(_position) ?? PositionOf(picture, task, source);
         var command = new MigrationCommand.ReplaceStatement(task, source, position, _sql, Revert: Name is "revert");
+        var recovery = new Recovery();
         return
         [
             new(command, $"statement of {source} at {position}", _effect)
             {
                 Asks = true,
                 WaitsFor = later =>
-                    MissingOf(SubtaskOf(picture, task, source), SubtaskOf(later, task, source), position),
+                    MissingOf(recovery, SubtaskOf(picture, task, source), SubtaskOf(later, task, source), position),
             },
         ];
     }
 
-    private static string? MissingOf(SubtaskView before, SubtaskView now, string position) =>
-        Recovery.MissingOf(before, now)
+    private static string? MissingOf(Recovery recovery, SubtaskView before, SubtaskView now, string position) =>
+        recovery.MissingOf(before, now)
         ?? (now.Statement.Equals(position, StringComparison.Ordinal)
             ? $"Task {now.Config.Task} is still at the statement on {now.Config.Source}."
             : null);
@@ -102,9 +103,14 @@ internal sealed class StatementChange : ChangeVerb
         SubtaskView subtask = SubtaskOf(picture, task, source);
         if (Name is not "revert")
         {
-            return subtask.Statement is not "" and var held
-                ? held
-                : throw Unclear($"No statement is blocking {task} on {source}.");
+            return subtask switch
+            {
+                { Statement: not "" and var held } => held,
+                { Health: HealthState.Paused } => throw CliException.Usage(
+                    "AO-CLI-9133", $"Task {task} is paused on {source}, and so shows no statement.",
+                    "Resume it, and repeat this command when it has stopped at the statement."),
+                _ => throw Unclear($"No statement is blocking {task} on {source}."),
+            };
         }
 
         string[] replaced =

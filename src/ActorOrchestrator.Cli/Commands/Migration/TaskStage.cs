@@ -50,12 +50,13 @@ internal sealed class TaskStage : ChangeVerb
         bool pausesFailed = _stage is Stage.Paused
             && SubtasksOf(picture, task, sources).Any(one => one.Health is HealthState.Failed);
         string effect = pausesFailed ? $"has failed, and {_effect}" : _effect;
+        var recovery = new Recovery();
         return
         [
             new(command, $"task {task}{where}", effect)
             {
                 Asks = _stage is not Stage.Running,
-                WaitsFor = later => MissingOf(picture, later, task, sources),
+                WaitsFor = later => MissingOf(recovery, picture, later, task, sources),
             },
         ];
     }
@@ -81,7 +82,7 @@ internal sealed class TaskStage : ChangeVerb
     ];
 
     private string? MissingOf(
-        MigrationPicture before, MigrationPicture picture, string task, ImmutableArray<string> sources)
+        Recovery recovery, MigrationPicture before, MigrationPicture picture, string task, ImmutableArray<string> sources)
     {
         // A task that has stopped is gone.
         SubtaskView[] subtasks = SubtasksOf(picture, task, sources);
@@ -89,7 +90,7 @@ internal sealed class TaskStage : ChangeVerb
             ?
             [
                 .. SubtasksOf(before, task, sources).Join(
-                    subtasks, one => one.Config.Source, one => one.Config.Source, Recovery.MissingOf,
+                    subtasks, one => one.Config.Source, one => one.Config.Source, recovery.MissingOf,
                     StringComparer.Ordinal),
             ]
             : [];

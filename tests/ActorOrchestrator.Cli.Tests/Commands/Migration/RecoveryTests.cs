@@ -39,6 +39,7 @@ public sealed class RecoveryTests
     [InlineData("task resume orders", true, "in an empty event log", ExitCodes.Done)]
     [InlineData("statement skip orders east", false, "failed again", ExitCodes.Failed)]
     [InlineData("statement skip orders east", false, "moved on", ExitCodes.Done)]
+    [InlineData("statement skip orders east", true, "moved on", ExitCodes.Usage)]
     public void A_wait_outlasts_the_moment_in_which_a_subtask_runs(string command, bool isPaused, string end, int exit)
     {
         var ao = new AoOnModel();
@@ -54,7 +55,9 @@ public sealed class RecoveryTests
         leader.Put(keys.Reports, (Report, isPaused ? Behind with { Stage = Stage.Paused } : Failed));
         ao.Others = () => leader.Lead(async () =>
         {
-            await leader.PutAsync(keys.Reports, (Report, Behind));
+            await leader.PutAsync(keys.Reports, (Report, Behind with { Stage = Stage.New }));
+            await Task.Delay(TimeSpan.FromSeconds(1), ao.Etcd.Time);
+            await leader.PutAsync(keys.Reports, (Report, Behind with { Events = 6 }));
             await Task.Delay(TimeSpan.FromSeconds(1), ao.Etcd.Time);
             await leader.PutAsync(keys.Reports, (Report, ReportOf(end)));
         });
@@ -62,13 +65,14 @@ public sealed class RecoveryTests
         AoOnModel.Result result = ao.Run(["dm", .. command.Split(' '), "--yes", "--wait"]);
 
         Assert.True(result.Exit == exit, $"{result}");
+        Assert.Equal(exit is ExitCodes.Usage, result.Error.Contains("Resume it", StringComparison.Ordinal));
         Assert.Equal(exit is ExitCodes.Failed, result.Error.Contains("It collides.", StringComparison.Ordinal));
     }
 
     private static ReportRecord ReportOf(string state) => state switch
     {
         "failed again" => Failed with { FailsSince = 2 },
-        "moved on" => Behind with { Events = 6 },
+        "moved on" => Behind with { Events = 7 },
         "caught up" => Behind with { Figures = Throughput.None with { IsCaughtUp = true } },
         "in an empty event log" => Behind with { Figures = Throughput.None },
         _ => Behind,
