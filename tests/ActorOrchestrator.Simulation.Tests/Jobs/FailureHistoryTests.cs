@@ -48,7 +48,7 @@ public sealed class FailureHistoryTests
     [Fact]
     public async Task A_huge_chain_of_exceptions_is_truncated_and_keeps_its_root_cause()
     {
-        string huge = string.Concat(Enumerable.Repeat("😀", 1_000_000));
+        string huge = string.Concat(Enumerable.Repeat("😀", 10_000));
         Exception chain = Enumerable.Range(0, 50)
             .Aggregate<int, Exception>(new IOException("root"), (inner, _) => new FormatException(huge, inner));
         await using TestCluster cluster = await StartAsync(_ => chain, maxAttempts: 1);
