@@ -176,6 +176,7 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task Another_key_holds_a_new_feed_back_until_it_is_accepted_and_never_stops_it_later()
     {
         await Server.ExecuteAsync(

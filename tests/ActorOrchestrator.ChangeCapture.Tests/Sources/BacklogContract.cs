@@ -20,6 +20,7 @@ public sealed class BacklogContract(PlainServer fixture) : IClassFixture<PlainSe
     private LocalServer Server => fixture.Server;
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("a", "INT", "tables: [a.outbox]\nformat: outbox", false)]
     [InlineData("b", "CHAR(36)", "tables: [b.outbox]\nformat: outbox", true)]
     [InlineData("c", "BINARY(16)", Router, true)]

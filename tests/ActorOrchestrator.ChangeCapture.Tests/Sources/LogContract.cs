@@ -11,6 +11,7 @@ public sealed class LogContract(FeedServer fixture) : IClassFixture<FeedServer>
     private LocalServer Server => fixture.Server;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_snapshot_under_writers_ends_equal_never_goes_back_and_continues_after_pauses()
     {
         const int Rows = 21_000;

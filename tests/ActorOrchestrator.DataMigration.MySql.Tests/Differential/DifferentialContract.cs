@@ -11,6 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Differential;
 public sealed class DifferentialContract(SourceServers servers)
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public Task A_random_history_ends_with_equal_rows_and_keys() =>
         Seeds.ForEachAsync(
             1,

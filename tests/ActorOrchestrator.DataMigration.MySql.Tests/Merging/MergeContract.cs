@@ -22,6 +22,7 @@ public sealed class MergeContract(SourceServers servers)
         "CREATE TABLE t (id INT PRIMARY KEY, a DATETIME(6)); INSERT t VALUES (#, '2020-01-01 00:00:00.12345#')";
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task A_shard_creates_fills_and_alters_a_table_after_the_other_has_done_so(string mode) =>
@@ -228,6 +229,7 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("pessimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
     [InlineData("optimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
     [InlineData("pessimistic", "INT DEFAULT 5", "INT")]
@@ -431,6 +433,7 @@ public sealed class MergeContract(SourceServers servers)
         ByTenant);
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("", "ADD UNIQUE ua (a)", "ADD UNIQUE ub (a)")]
     [InlineData(", UNIQUE k (a)", "DROP KEY k; ALTER TABLE t ADD UNIQUE k9 (a)", "")]
     [InlineData(", UNIQUE k (a)", "ADD UNIQUE k9 (a); ALTER TABLE t DROP KEY k", "")]
@@ -492,6 +495,7 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData(0, "DROP KEY k")]
     [InlineData(1, "DROP KEY k")]
     [InlineData(1, "DROP KEY k, ADD KEY k (a)")]
@@ -506,6 +510,7 @@ public sealed class MergeContract(SourceServers servers)
         ByTenant);
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task A_table_that_keeps_former_rows_gets_the_unique_key_that_its_new_shard_has_added_alone(string mode) =>

@@ -23,6 +23,7 @@ public sealed class MergeTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [MemberData(nameof(Runs))]
     public async Task Copies_of_logs_are_as_good_as_logs_whoever_makes_them(int seed)
     {
@@ -36,6 +37,7 @@ public sealed class MergeTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [MemberData(nameof(Runs))]
     public async Task Shards_that_contradict_each_other_wait_until_one_gives_in(int seed)
     {

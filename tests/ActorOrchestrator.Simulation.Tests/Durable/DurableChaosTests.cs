@@ -25,6 +25,7 @@ public sealed class DurableChaosTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public void An_inbox_follows_its_sequential_model_through_outages_retries_and_cancellations()
     {
         int applied = 0;

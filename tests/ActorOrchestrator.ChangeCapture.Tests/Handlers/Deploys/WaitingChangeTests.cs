@@ -48,6 +48,7 @@ public sealed class WaitingChangeTests(ServerFixture fixture) : IClassFixture<Se
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("a", "ALTER TABLE a ADD IF NOT EXISTS priority INT NOT NULL DEFAULT 7")]
     [InlineData("a*", "CREATE TABLE a2 (id INT KEY, comment TEXT); ALTER TABLE a2 ADD priority INT NOT NULL DEFAULT 7")]
     public async Task A_column_that_its_table_had_already_gets_no_value(string rule, string migration)
