@@ -20,6 +20,7 @@ public sealed class DrainWindowTests
     private Func<IJob<int, string>, Task> _onStop = job => job.SaveAsync("last");
     private TimeSpan _stopTimeout = Second * 10;
     private TimeSpan _drainTimeout = Second * 30;
+    private TimeSpan _latency = TimeSpan.FromMilliseconds(25);
     private int _running;
     private int _fewestRunning = int.MaxValue;
     private int _asked;
@@ -47,6 +48,18 @@ public sealed class DrainWindowTests
         Assert.IsType<Drained>(await cluster.Members[0].AskAsync(new Drain()));
 
         Assert.Equal((Jobs, JobDrain.Window), (_ended, _mostStopping));
+    }
+
+    [Fact]
+    public async Task The_only_member_stops_the_next_window_without_waiting_for_a_timer()
+    {
+        _latency = TimeSpan.Zero;
+        await using TestCluster cluster = await StartAsync(JobDrain.Window + 1);
+
+        _ = cluster.Members[0].Send(new Drain());
+        await cluster.AdvanceAsync(JobDrain.StepInterval / 2);
+
+        Assert.Equal(JobDrain.Window + 1, _ended);
     }
 
     [Fact]
@@ -117,7 +130,7 @@ public sealed class DrainWindowTests
     private async Task<TestCluster> StartAsync(int count, bool hasSuccessor = false)
     {
         TestCluster cluster = await TestCluster.StartAsync(
-            1, configure: Configure, etcd: new ModelEtcdOptions { Latency = TimeSpan.FromMilliseconds(25) });
+            1, configure: Configure, etcd: new ModelEtcdOptions { Latency = _latency });
         await cluster.LeaderAsync();
         var keys = new JobKeys("/simulated/__ao__/");
         var spec = new JobSpec { Value = ByteString.CopyFromUtf8("0") };

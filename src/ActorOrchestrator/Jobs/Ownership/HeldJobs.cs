@@ -237,6 +237,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         if (step is JobStep.Forget)
         {
             _jobs.Remove(job.Address);
+            _drain?.OnRemoved(job);
         }
 
         return step;

@@ -14,13 +14,13 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     // Jobs that stop together wait for each other, so the window fills only as far as etcd's latency requires.
     public const int JobsPerStep = 20;
 
+    public static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(20);
+
     // There may be no leader, or no etcd.
     public static readonly TimeSpan LeaderWait = TimeSpan.FromSeconds(2);
 
     // A new leader reads all jobs before it reassigns the first.
     private static readonly TimeSpan LeaderWaitPerJob = TimeSpan.FromMilliseconds(0.5);
-
-    private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(20);
 
     // The next members now begin to watch the claims, and etcd serves a watch that starts in the past every 100 ms.
     private static readonly TimeSpan CatchUp = TimeSpan.FromMilliseconds(200);
@@ -36,6 +36,7 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     private TimeSpan _leaderSeenAt;
     private TimeSpan _deadline;
     private Action? _unfollow;
+    private bool _isLastMember;
 
     private TimeSpan Now => host.Setting.Now;
 
@@ -72,6 +73,15 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
         _reassigned.Enqueue(job);
     }
 
+    /// <summary>The last member waits for no successor, so an empty window is refilled before the next step.</summary>
+    public void OnRemoved(HeldJob job)
+    {
+        if (_isLastMember && _window.Remove(job.Address) && _window.Count == 0)
+        {
+            host.Later(() => StopNext(_kept, Window));
+        }
+    }
+
     private static bool HasRunningJob(Queue<HeldJob> jobs)
     {
         while (jobs.TryPeek(out HeldJob? job) && !job.IsRunning)
@@ -94,7 +104,8 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
             }
         }
 
-        if (kindsElsewhere is { Count: 0 })
+        _isLastMember = kindsElsewhere is { Count: 0 };
+        if (_isLastMember)
         {
             host.Activations.HasStoppedHolding = true;
             StopNext(_kept, Window);
