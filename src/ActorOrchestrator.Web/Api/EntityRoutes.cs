@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.Entities;
 using Google.Protobuf;
@@ -34,6 +35,27 @@ internal static class EntityRoutes
         }
 
         return [.. kinds];
+    }
+
+    public static async Task<(string? State, JobStatus? Partition, bool Exists)> ReadAsync(
+        JobClient jobs, string kind, string id, CancellationToken stop)
+    {
+        var entities = new EntityStoreClient(jobs.Inboxes, kind);
+        (EntityRecord record, int? partition) = await entities.ReadRecordAsync(id, stop);
+        JobStatus? job = null;
+        if (partition is { } number)
+        {
+            job = await jobs.GetStatusAsync(kind, number.ToString(CultureInfo.InvariantCulture), stop);
+        }
+        else
+        {
+            // A kind without partitions is unknown, unless commands were sent to it.
+            entities = await FindAsync(jobs, kind, stop);
+        }
+
+        // Only an entity without a state needs its inbox to tell whether it exists.
+        bool exists = record.State is not null || (await entities.GetAsync(id, stop)).Exists;
+        return (record.State?.ToStringUtf8(), job, exists);
     }
 
     private static async Task<ImmutableArray<EntityKindInfo>> ListKindsAsync([AsParameters] ClusterCall call) =>
@@ -74,12 +96,10 @@ internal static class EntityRoutes
     private static async Task<EntityDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
     {
         JobRoutes.RequireName(kind, id);
-        EntityStatus entity = await (await FindAsync(call, kind)).GetAsync(id, call.Aborted());
-        JobClient jobs = (await call.SubjectAsync()).Jobs();
-        JobStatus? job =
-            entity.PartitionId is { } number ? await jobs.GetStatusAsync(kind, number, call.Aborted()) : null;
+        (string? state, JobStatus? job, bool exists) =
+            await ReadAsync((await call.SubjectAsync()).Jobs(), kind, id, call.Aborted());
         JobInfo? partition = job is null ? null : JobInfo.Of(job, inbox: null, await call.LookAsync());
-        return new EntityDetail(KeyValues.OfJob(entity.State), partition, entity.Exists);
+        return new EntityDetail(KeyValues.OfJob(state), partition, exists);
     }
 
     private static async Task<NodeAnswer> DeleteAsync(
@@ -99,6 +119,8 @@ internal static class EntityRoutes
     }
 
     private static async Task<EntityStoreClient> FindAsync(ClusterCall call, string kind) =>
-        await (await call.SubjectAsync()).Jobs().FindEntitiesAsync(kind, call.Aborted())
-        ?? throw ApiException.Missing("kind of entities", kind);
+        await FindAsync((await call.SubjectAsync()).Jobs(), kind, call.Aborted());
+
+    private static async Task<EntityStoreClient> FindAsync(JobClient jobs, string kind, CancellationToken stop) =>
+        await jobs.FindEntitiesAsync(kind, stop) ?? throw ApiException.Missing("kind of entities", kind);
 }
