@@ -12,7 +12,8 @@ internal sealed record Report(ImmutableArray<Column> Columns, IReadOnlyList<Row>
     /// names.</summary>
     public JsonNode? Document { get; init; }
 
-    /// <summary>Instead of <see cref="Document"/>: an answer of etcd that may be long.</summary>
+    /// <summary>Instead of <see cref="Document"/>: an answer of etcd. It is converted only for JSON and YAML, while it
+    /// is written.</summary>
     public IMessage? Message { get; init; }
 
     /// <summary>Whether it tells of one thing: people see a line for each value, JSON is an object.</summary>

@@ -36,7 +36,7 @@ internal sealed class KvCompact : Verb
             cancellationToken: stop);
         return call.Print(Report.One(("oldestRevision", revision)) with
         {
-            Document = EtcdJson.Of(done),
+            Message = done,
             Sentence = $"Compacted: the history begins at revision {Values.ForPeople(revision, default)}.",
         });
     }

@@ -54,7 +54,7 @@ internal sealed class KvPut : Verb, IOperation
         string before = put.PrevKv is { } old ? $" Before: {UserText.Escape(Escapes.Of(old.Value))}" : "";
         return call.Print(Report.One(("revision", put.Header.Revision)) with
         {
-            Document = EtcdJson.Of(put),
+            Message = put,
             Sentence = $"OK, revision {Values.ForPeople(put.Header.Revision, default)}.{before}",
         });
     }

@@ -39,7 +39,7 @@ internal sealed class KvTxn : Verb
             ["operation", .. KeyArguments.PairColumns],
             [.. (done.Succeeded ? request.Success : request.Failure).Zip(done.Responses, Rows).SelectMany(row => row)])
         {
-            Document = EtcdJson.Of(done),
+            Message = done,
             Note = (done.Succeeded ? "The compares succeeded" : "A compare failed")
                 + $"; revision {Values.ForPeople(done.Header.Revision, default)}.",
         });

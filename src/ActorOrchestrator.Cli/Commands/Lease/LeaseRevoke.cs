@@ -26,7 +26,7 @@ internal sealed class LeaseRevoke : Verb
         LeaseRevokeResponse revoked = await etcd.Lease.RevokeAsync(id, cancellationToken: stop);
         return call.Print(Report.One(("id", LeaseIds.Text(id))) with
         {
-            Document = EtcdJson.Of(revoked),
+            Message = revoked,
             Sentence = $"Lease {LeaseIds.Text(id)} is revoked.",
         });
     }

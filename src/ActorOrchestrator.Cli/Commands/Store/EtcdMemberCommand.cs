@@ -40,7 +40,7 @@ internal abstract class EtcdMemberCommand : Verb
         string id = EtcdMembers.Id(member.ID);
         return call.Print(Report.One(("id", id), ("outcome", Outcome)) with
         {
-            Document = EtcdJson.Of(answer),
+            Message = answer,
             Sentence = $"Member {id} {Outcome}.",
         });
     }

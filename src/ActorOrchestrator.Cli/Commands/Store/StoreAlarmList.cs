@@ -18,7 +18,7 @@ internal sealed class StoreAlarmList : Verb
                 new Row(EtcdMembers.Id(alarm.MemberID), alarm.Alarm.ToString().ToUpperInvariant())),
         ])
     {
-        Document = EtcdJson.Of(found),
+        Message = found,
         Note = found.Alarms.Count == 0 ? "There are no alarms." : null,
     };
 

@@ -39,7 +39,7 @@ internal sealed class StoreMemberAdd : Verb
         MemberAddResponse added = await etcd.Cluster.MemberAddAsync(request, cancellationToken: stop);
         return call.Print(new Report(EtcdMembers.Columns, [EtcdMembers.Row(added.Member)])
         {
-            Document = EtcdJson.Of(added),
+            Message = added,
             Note = $"Start it with --name {name} --initial-cluster-state existing --initial-cluster "
                 + string.Join(',', added.Members.SelectMany(member => Entries(member, name))),
         });

@@ -17,7 +17,7 @@ internal sealed class StoreMemberList : Verb
         MemberListResponse all = await etcd.Cluster.MemberListAsync(cancellationToken: stop);
         return call.Print(new Report(EtcdMembers.Columns, [.. all.Members.Select(EtcdMembers.Row)])
         {
-            Document = EtcdJson.Of(all),
+            Message = all,
         });
     }
 }

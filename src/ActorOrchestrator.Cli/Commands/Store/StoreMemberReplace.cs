@@ -50,7 +50,7 @@ internal sealed class StoreMemberReplace : Verb
         MemberAddResponse added = await ReplaceAsync(call, etcd, lost, stop);
         return call.Print(new Report(EtcdMembers.Columns, [EtcdMembers.Row(added.Member)])
         {
-            Document = EtcdJson.Of(added),
+            Message = added,
             Note = "Start it with an empty data folder. etcd itself also needs --initial-cluster-state existing.",
         });
     }
