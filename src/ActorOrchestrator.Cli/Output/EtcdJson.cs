@@ -59,6 +59,49 @@ internal static class EtcdJson
         return json;
     }
 
+    /// <summary>Writes what <see cref="Fields"/> has returned. A serializer would first compile a converter for each
+    /// type, and then look one up for each value.</summary>
+    public static void Write(Utf8JsonWriter json, object value)
+    {
+        switch (value)
+        {
+            case string text:
+                json.WriteStringValue(text);
+                break;
+            case bool isSet:
+                json.WriteBooleanValue(isSet);
+                break;
+            case long number:
+                json.WriteNumberValue(number);
+                break;
+            case ulong number:
+                json.WriteNumberValue(number);
+                break;
+            case Dictionary<string, object> fields:
+                json.WriteStartObject();
+                foreach ((string name, object field) in fields)
+                {
+                    json.WritePropertyName(name);
+                    Write(json, field);
+                }
+
+                json.WriteEndObject();
+                break;
+            case IEnumerable<object> items:
+                json.WriteStartArray();
+                foreach (object item in items)
+                {
+                    Write(json, item);
+                }
+
+                json.WriteEndArray();
+                break;
+            default:
+                JsonSerializer.Serialize(json, value);
+                break;
+        }
+    }
+
     private static bool IsDefault(object? value) => value switch
     {
         null or "" or false or 0 or 0L or 0U or 0UL => true,

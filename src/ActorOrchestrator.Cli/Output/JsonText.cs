@@ -58,7 +58,7 @@ internal static class JsonText
 
         using (var json = new Utf8JsonWriter(new JsonSink(output), new() { Encoder = Readable.Encoder }))
         {
-            JsonSerializer.Serialize(json, EtcdJson.Fields(report.Message), Readable);
+            EtcdJson.Write(json, EtcdJson.Fields(report.Message));
         }
 
         output.Write('\n');

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Cli.Tests.Output;
 
@@ -20,6 +21,31 @@ public sealed class JsonTextTests
         }
 
         Assert.EndsWith(new string('}', levels) + "\n", JsonText.Json(document), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_message_is_written_like_its_document()
+    {
+        var read = new RangeResponse { Kvs = { new KeyValue { Lease = long.MinValue }, new KeyValue() }, More = true };
+        var header = new ResponseHeader { ClusterId = ulong.MaxValue };
+        IMessage[] messages =
+        [
+            new TxnResponse { Header = header, Responses = { new ResponseOp { ResponseRange = read } } },
+            new AlarmResponse { Alarms = { new AlarmMember { Alarm = AlarmType.Nospace } } },
+            new MemberListResponse { Members = { new Member { Name = "Zoë \e", PeerURLs = { "a", "b" } } } },
+        ];
+
+        Assert.All(messages, message =>
+        {
+            using var json = new StringWriter();
+            using var yaml = new StringWriter();
+            var report = new Report([], []) { Message = message };
+            JsonText.WriteJson(report, json);
+            JsonText.WriteYaml(report, yaml);
+
+            Assert.Equal(JsonText.Json(EtcdJson.Of(message)), json.ToString());
+            Assert.Equal(JsonText.Yaml(EtcdJson.Of(message)), yaml.ToString());
+        });
     }
 
     [Theory]
