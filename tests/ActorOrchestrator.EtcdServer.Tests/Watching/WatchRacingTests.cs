@@ -21,6 +21,7 @@ public sealed class WatchRacingTests
     private const int RevisionsMax = 100_000;
     private const int Watches = 12;
     private const int Keys = 4;
+    private const int Round = 20;
 
     // If an event is lost at the end, nothing else ends the test.
     [Fact(Timeout = 300_000)]
@@ -35,24 +36,30 @@ public sealed class WatchRacingTests
         int last = 1;
         while (last < RevisionsMax && clients.Any(client => client.Watched < Watches && client.Complaint is null))
         {
-            for (int i = 0; i < 20; i++)
-            {
-                last++;
-                hub.Publish(store.Write(new ForeignWrite($"{last % Keys}", "")));
-            }
-
+            WriteRound();
             await Task.Yield();
         }
 
+        // A client notices its end only in a response. A watch that starts in the future gets none without a write.
         foreach (RacingClient client in clients)
         {
-            client.Finish(last);
+            client.Finish(last + Round);
         }
 
+        WriteRound();
         await Task.WhenAll(calls);
         Assert.All(clients, client => Assert.Null(client.Complaint));
         Assert.All(clients, client => Assert.InRange(client.Watched, Watches, int.MaxValue));
         Assert.Equal(new WatchStats { EventsSent = hub.Stats.EventsSent }, hub.Stats);
+
+        void WriteRound()
+        {
+            for (int i = 0; i < Round; i++)
+            {
+                last++;
+                hub.Publish(store.Write(new ForeignWrite($"{last % Keys}", "")));
+            }
+        }
     }
 
     /// <summary>Has one watch of all keys and one of a single key at a time, and ends when both have got the last
