@@ -40,7 +40,8 @@ internal sealed class WakeUp : IValueTaskSource
             return new ValueTask(this, _core.Version);
         }
 
-        Volatile.Write(ref _state, Silent);
+        // A full fence: if the loop looked for work before this is visible, a call in between would be lost.
+        Interlocked.Exchange(ref _state, Silent);
         return ValueTask.CompletedTask;
     }
 
