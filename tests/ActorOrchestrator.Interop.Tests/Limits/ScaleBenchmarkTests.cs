@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class ScaleBenchmarkTests
 {
-    [UnixFact]
+    [LongFact]
     public async Task All_rows_run_and_the_bytes_of_etcd_are_counted()
     {
         Prerequisites.Require(EtcdBinary.Current.Path);

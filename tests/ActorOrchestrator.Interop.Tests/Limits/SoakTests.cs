@@ -11,10 +11,13 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class SoakTests
 {
-    [Theory]
-    [InlineData("saves")]
-    [InlineData("members")]
-    public async Task The_short_soak_passes(string row)
+    [LongFact]
+    public Task The_short_soak_of_saves_passes() => RunAsync("saves");
+
+    [LongFact]
+    public Task The_short_soak_of_members_passes() => RunAsync("members");
+
+    private static async Task RunAsync(string row)
     {
         Databases.Require(ServerKind.MariaDb);
 
