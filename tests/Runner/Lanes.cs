@@ -1,17 +1,16 @@
 namespace ActorOrchestrator.TestRunner;
 
 /// <summary>Runs projects that mostly wait beside projects that compute.</summary>
-/// <remarks>Each lane runs one project at a time, and helps the others when it has none left. Only one lane is for
-/// projects that compute: more would starve the tests whose leases and elections run in real time.</remarks>
+/// <remarks>Each lane runs one project at a time, and helps the other when it has none left. Two lanes keep two
+/// cores busy, and more would starve the tests whose leases and elections run in real time.</remarks>
 internal static class Lanes
 {
     public static async Task<ImmutableArray<ProjectResult>> RunAsync(
-        IEnumerable<Job> jobs, int waitingLanes, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
+        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
     {
         Lock gate = new();
         List<Job> left = [.. jobs];
-        List<ProjectResult>[] lanes =
-            await Task.WhenAll(Enumerable.Repeat(true, waitingLanes).Append(false).Select(LaneAsync));
+        List<ProjectResult>[] lanes = await Task.WhenAll(LaneAsync(waits: true), LaneAsync(waits: false));
         return [.. lanes.SelectMany(results => results)];
 
         async Task<List<ProjectResult>> LaneAsync(bool waits)

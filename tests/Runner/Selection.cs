@@ -15,10 +15,6 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
     /// <summary><c>--library</c>: only the projects of the library's solution filter.</summary>
     public bool IsLibrary { get; init; }
 
-    /// <summary>The default tests keep two cores busy with one. The slow tests would leave them idle half the time.
-    /// </summary>
-    public int WaitingLanes => IsSlow && Rounds == 1 ? 2 : 1;
-
     /// <exception cref="FormatException">An option is unknown, or the options contradict each other.</exception>
     public static Selection Parse(ReadOnlySpan<string> options)
     {

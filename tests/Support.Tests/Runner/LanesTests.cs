@@ -19,7 +19,7 @@ public sealed class LanesTests
     [Fact]
     public async Task A_lane_keeps_to_its_kind_until_that_has_run_out()
     {
-        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, 1, RunAsync, CancellationToken.None);
+        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, RunAsync, CancellationToken.None);
 
         Assert.Equal(("w1", "c1"), (await NextAsync(), await NextAsync()));
         Assert.Equal(("w2", "c2", "c3"), (await AfterAsync("w1"), await AfterAsync("w2"), await AfterAsync("c1")));
@@ -28,27 +28,11 @@ public sealed class LanesTests
         Assert.Equal(["c1", "c2", "c3", "w1", "w2"], (await all).Select(result => result.Project).Order());
     }
 
-    [Theory]
-    [InlineData("--unit", "w1 c1")]
-    [InlineData("--slow", "w1 w2 c1")]
-    [InlineData("--slow --repeat 2", "w1 c1")]
-    public async Task A_single_slow_run_has_a_second_lane_for_projects_that_wait(string options, string together)
-    {
-        using var stop = new CancellationTokenSource();
-        int waitingLanes = Selection.Parse(options.Split(' ')).WaitingLanes;
-        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, waitingLanes, RunAsync, stop.Token);
-
-        await stop.CancelAsync();
-        Assert.All(_ends.Values, end => end.SetResult());
-
-        Assert.Equal(together.Split(' '), (await all).Select(result => result.Project));
-    }
-
     [Fact]
     public async Task After_an_interruption_nothing_more_is_started()
     {
         using var stop = new CancellationTokenSource();
-        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, 1, RunAsync, stop.Token);
+        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, RunAsync, stop.Token);
 
         await stop.CancelAsync();
         Assert.All(_ends.Values, end => end.SetResult());
