@@ -93,8 +93,8 @@ internal static class Errors
         new(
             "AO-CAP-8120",
             "A protected column would be sent unmasked.",
-            "Its table or the column was renamed or copied, so its rule to mask, hash or drop it no longer matches.",
-            "Add the column rule that the message names, apply the file, and run `ao feed resume NAME`."),
+            "Its table or the column was renamed or copied, or may have been in a binlog that is gone.",
+            "Add or check the column rules as the message says, apply the file, and run `ao feed resume NAME`."),
         new(
             "AO-CAP-8124",
             "A transaction was skipped.",

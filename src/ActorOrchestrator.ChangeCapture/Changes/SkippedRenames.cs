@@ -28,4 +28,11 @@ internal static class SkippedRenames
 
         return lineage with { Marks = [.. lineage.Marks.Union(found)] };
     }
+
+    /// <summary>Without the statements, only a person can tell which columns hold the protected values.</summary>
+    public static FeedException Unread() => new(
+        ColumnGuard.Code,
+        "The binlog that the feed has skipped cannot be read, so a protected column may have another name now. Check "
+        + "that the column rules name the right columns. Then resume the feed again, without options, or apply the "
+        + "corrected file.");
 }

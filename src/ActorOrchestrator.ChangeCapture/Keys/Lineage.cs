@@ -27,6 +27,11 @@ internal sealed record Lineage
     /// <summary>Whether rules have changed, and their columns have yet to be traced back to the position.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNewRules { get; init; }
+
+    /// <summary>The revision of the feed's definition at which it jumped over a log that could not be read. It stays
+    /// stopped until an operator's next command changes that revision. Null if there was no such jump.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? UnreadAt { get; init; }
 }
 
 /// <summary>A fact about a column.</summary>

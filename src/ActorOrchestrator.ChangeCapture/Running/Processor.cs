@@ -151,6 +151,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         var sourceContext = new SourceContext(spec, scope.Etcd, scope.Time)
         {
             ServerId = _store.ServerId,
+            Revision = order.Revision,
             MayAct = () => MayAct,
             Note = note => Note(board, note),
             Report = report => Report(board, report),
@@ -292,6 +293,11 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         if (start.Gaps is { } gaps)
         {
             throw gaps.Stop(spec);
+        }
+
+        if (spec.ProtectsColumns && start.Lineage?.UnreadAt == order.Revision)
+        {
+            throw SkippedRenames.Unread();
         }
 
         if (start.Position is null)

@@ -95,6 +95,9 @@ internal sealed record SourceContext(FeedSpec Spec, IEtcdClient Etcd, TimeProvid
     /// <summary>Under which it reads a binary log, unless the file says one.</summary>
     public required uint ServerId { get; init; }
 
+    /// <summary>Of the stored feed; only an operator's command changes it.</summary>
+    public long Revision { get; init; }
+
     /// <summary>Whether it only looks, beside the feed itself: it then never takes the file's id.</summary>
     public bool IsVisitor { get; init; }
 

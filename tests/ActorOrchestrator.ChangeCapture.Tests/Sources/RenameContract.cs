@@ -85,6 +85,32 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
         Assert.StartsWith($"{db}.a would send city unmasked", feed.Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
+    [InlineData("p1", true)]
+    [InlineData("p2", false)]
+    public async Task After_a_purged_binlog_nothing_is_sent_until_an_operator_has_checked_the_rules(
+        string db, bool hasSwapped)
+    {
+        await Server.ExecuteAsync(
+            $"CREATE DATABASE {db}; CREATE TABLE {db}.a (id INT PRIMARY KEY, city TEXT, phone TEXT)");
+        string File(string masked) =>
+            $"{Rig.Source(Server)}tables: [{db}.*]\ncolumns: [{{ table: {db}.a, mask: [{masked}] }}]";
+        await using Rig rig = await Rig.StartAsync(File("phone"));
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        string swap = hasSwapped ? "; ALTER TABLE a CHANGE phone city TEXT, CHANGE city phone TEXT" : "";
+        await Server.ExecuteAsync($"USE {db}; INSERT a VALUES (1, 'Oslo', 'secret'){swap}");
+        await Server.PurgeAsync();
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
+
+        FeedView feed = await rig.UntilAsync(feed => feed.State is FeedState.Failed || rig.Consumer.Rows is not []);
+        Assert.Equal(("AO-CAP-8120", true), (feed.Code, rig.Consumer.Rows is []));
+        await (hasSwapped ? rig.ApplyAsync(File("city")) : rig.Feeds.ResumeAsync(Rig.Feed));
+        Assert.Equal(["Snapshot a 1,Oslo,****"], await rig.StoryAsync(1));
+    }
+
     [Fact]
     public async Task What_may_have_been_renamed_in_a_gap_of_the_log_is_not_sent_until_a_rule_names_it()
     {

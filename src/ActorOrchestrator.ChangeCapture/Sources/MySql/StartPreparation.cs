@@ -26,8 +26,10 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
     public async Task<Cursor> FollowSkippedAsync(Cursor former, Cursor next, CancellationToken stop)
     {
         List<TableStep> steps = [];
+        long? unreadAt = context.Revision;
         await IfReadableAsync(former, ReadAsync, stop).ConfigureAwait(false);
-        return next with { Lineage = SkippedRenames.Follow(context.Spec, next.Lineage!, steps) };
+        Lineage lineage = SkippedRenames.Follow(context.Spec, next.Lineage!, steps);
+        return next with { Lineage = lineage with { UnreadAt = unreadAt } };
 
         async Task ReadAsync(BinlogCheckpoint from)
         {
@@ -35,6 +37,8 @@ internal sealed class StartPreparation(SourceContext context, ChosenHost host)
             {
                 steps.AddRange(ddl.Head.MovesNothing ? [] : ddl.Steps());
             }
+
+            unreadAt = null;
         }
     }
 
