@@ -11,9 +11,9 @@ public static class BuildTools
     /// <returns>The assembly to start with <c>dotnet</c>.</returns>
     public static async Task<string> BuildAsync(string folder, string framework = Framework)
     {
-        // A build server would outlive the build, and keep its output open.
+        // A node of MSBuild would outlive the build, and keep its output open. The compiler server has its own output.
         await RunAsync(
-            folder, "dotnet", "build", "-c", "Release", "-v", "q", "--disable-build-servers", "-p:RunAnalyzers=false");
+            folder, "dotnet", "build", "-c", "Release", "-v", "q", "-nodeReuse:false", "-p:RunAnalyzers=false");
         return AssemblyOf(folder, framework);
     }
 
