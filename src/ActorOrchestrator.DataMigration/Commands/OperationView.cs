@@ -46,9 +46,12 @@ internal sealed record OperationView(string Id, string Kind, OperationState Stat
         Result = record.Result,
     };
 
-    // As the store writes it.
-    private static string KindOf(MigrationCommand command) =>
-        JsonNamingPolicy.KebabCaseLower.ConvertName(command.GetType().Name);
+    private static string KindOf(MigrationCommand command) => command switch
+    {
+        MigrationCommand.SetTaskStage { Stage: Stage.Paused } => "pause-task",
+        MigrationCommand.SetTaskStage { Stage: Stage.Running } => "resume-task",
+        _ => JsonNamingPolicy.KebabCaseLower.ConvertName(command.GetType().Name),
+    };
 }
 
 /// <summary>Whether an operation has ended, and how.</summary>

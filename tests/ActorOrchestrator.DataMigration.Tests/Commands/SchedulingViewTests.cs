@@ -92,4 +92,16 @@ public sealed class SchedulingViewTests
         Assert.Equal(("transfer-source", state), (operation.Kind, $"{operation.State}"));
         Assert.Equal("source:s1 worker:w2", string.Join(' ', operation.Resources));
     }
+
+    [Theory]
+    [InlineData(Stage.Paused, "pause-task")]
+    [InlineData(Stage.Running, "resume-task")]
+    public void An_operation_tells_a_pause_from_a_resume(Stage stage, string kind)
+    {
+        var store = new Pictures();
+        store.Put(
+            store.Keys.Operations, "7", new OperationRecord(new MigrationCommand.SetTaskStage("t", stage), "", 1_000));
+
+        Assert.Equal(kind, Assert.Single(OperationView.Of(store.Keys, store.Snapshot)).Kind);
+    }
 }
