@@ -103,8 +103,9 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
         Assert.Null(await etcd.Election.LeaderAsync("/interrupted"));
     }
 
+    // On a busy machine, a new process can take longer for its first call than the default allows.
     private Dictionary<string, string> Environment =>
-        new(StringComparer.Ordinal) { ["AO_ENDPOINTS"] = one.Server.Endpoint.ToString() };
+        new(StringComparer.Ordinal) { ["AO_ENDPOINTS"] = one.Server.Endpoint.ToString(), ["AO_TIMEOUT"] = "2m" };
 
     private ToolProcess Start(params string[] words) => ToolProcess.Start(Ao, words, Environment);
 

@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Cli;
 /// Goal: the etcd of <c>ao dev</c> serves when it is said to, keeps its data, and says why it cannot start.
 /// Method: real processes in a temporary folder, of the server in ao and of etcd itself.
 /// </summary>
+[Collection(Lanes.Busy)] // Thousands of connections there could take a port that a restart needs.
 public sealed class DevEtcdTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-dev-");

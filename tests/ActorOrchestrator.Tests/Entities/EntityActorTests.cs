@@ -89,7 +89,9 @@ public sealed class EntityActorTests
             .CallAsync("a", new Deposit(1));
 
         Assert.InRange(await CountAsync(), 0, 99_999);
-        await RealTime.UntilAsync(async () => await CountAsync() == 100_000);
+
+        // Each count walks all keys, and would take the processor from the takeover.
+        await RealTime.UntilAsync(async () => await CountAsync() == 100_000, every: TimeSpan.FromSeconds(1));
         Assert.Empty(service.Log.Of(301)); // No partition has ended.
 
         async Task<long> CountAsync()
