@@ -49,7 +49,12 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     public async Task A_connection_string_with_a_login_replaces_the_private_store(string setting)
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new() { BcryptCost = 4 });
-        await using var root = EtcdClient.Connect($"{etcd.Address}");
+        await using var root = new EtcdClient(new EtcdClientOptions
+        {
+            Endpoints = { etcd.Address!.Endpoints[0] },
+            ConnectTimeout = RealTime.Patience,
+            CallDeadline = RealTime.Patience,
+        });
         await root.Auth.UserAddAsync(new() { Name = "root", Password = "se;cret" });
         await root.Auth.UserGrantRoleAsync(new() { User = "root", Role = "root" });
         await root.Auth.EnableAsync(new());
