@@ -22,7 +22,7 @@ public sealed class DevEtcdTests : IDisposable
     {
         await using (DevEtcd first = await StartAsync(isReal, members))
         {
-            await using var etcd = EtcdClient.Connect(first.Address.ToString());
+            await using EtcdClient etcd = PatientClientOf(first);
             await etcd.Kv.PutAsync("/kept", "1");
         }
 
@@ -30,7 +30,7 @@ public sealed class DevEtcdTests : IDisposable
         Assert.Equal("AO-CLI-9003", other.Fault.Code);
 
         await using DevEtcd second = await StartAsync(isReal, members);
-        await using var again = EtcdClient.Connect(second.Address.ToString());
+        await using EtcdClient again = PatientClientOf(second);
         Assert.Equal("1", (await again.Kv.GetAsync("/kept"))?.Value.ToStringUtf8());
     }
 
@@ -83,6 +83,13 @@ public sealed class DevEtcdTests : IDisposable
         Prerequisites.Require("etcd");
         return EtcdProgram.Real();
     }
+
+    private static EtcdClient PatientClientOf(DevEtcd etcd) => new(new EtcdClientOptions
+    {
+        Endpoints = { etcd.Members[0].Endpoint },
+        ConnectTimeout = RealTime.Patience,
+        CallDeadline = RealTime.Patience,
+    });
 
     private static async Task UntilAsync(IEtcdClient client, DevEtcd etcd, params EtcdRole[] roles)
     {
