@@ -16,10 +16,11 @@ const string Help = """
 
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
       test                  builds and runs the default tests; unpacks missing servers into a cache folder, without root
-        --slow              runs the other tests: long simulations, fault injection, MySQL, packaging, Windows (Wine)
+        --slow              runs the other tests of CI: long simulations, real processes, MySQL, packaging
+        --extended          runs the rest, one at a time: faults under sustained load, repetitions, Windows (Wine)
         --unit              runs the quick tests that need no server
         --library           builds and tests only the library: no migration, change capture or ao
-        --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
+        --filter EXPRESSION runs the tests that this filter of dotnet test selects, of any tier
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
                             jobs durable, jobs scale, entities, migration, mysql, capture or wide with the rows wanted
@@ -67,7 +68,7 @@ for (int i = 0; i < args.Length; i++)
             asked.Add(args[i]);
             runtime = args[++i];
             break;
-        case "--unit" or "--slow": selection.Add(args[i]); break;
+        case "--unit" or "--slow" or "--extended": selection.Add(args[i]); break;
         case "--library": isLibrary = true; break;
         case "--fix": fix = true; break;
         case "--filter" or "--repeat" when i + 1 < args.Length: selection.AddRange(args[i], args[++i]); break;

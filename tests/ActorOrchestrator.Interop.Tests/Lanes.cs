@@ -1,6 +1,5 @@
 using ActorOrchestrator.Interop.Tests;
 using ActorOrchestrator.Interop.Tests.Chaos;
-using ActorOrchestrator.Interop.Tests.Cli;
 using ActorOrchestrator.Interop.Tests.Members;
 using Xunit.Abstractions;
 
@@ -14,7 +13,7 @@ namespace ActorOrchestrator.Interop.Tests;
 public sealed class Lanes : ITestCollectionOrderer
 {
     /// <summary>Classes at a time.</summary>
-    public const int Count = 4;
+    public const int Count = 3;
 
     /// <summary>The collection of tests that start many processes or write as fast as they can.</summary>
     public const string Busy = "Busy";
@@ -25,10 +24,7 @@ public sealed class Lanes : ITestCollectionOrderer
 
     // They take longest, so they begin first.
     private static readonly string[] Long =
-    [
-        Busy, Work, nameof(EtcdCtlLoadTests), nameof(SessionLossTests), nameof(MembershipTests),
-        nameof(MemberFaultTests),
-    ];
+        [Busy, Work, nameof(SessionLossTests), nameof(MembershipTests), nameof(MemberFaultTests)];
 
     /// <inheritdoc/>
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

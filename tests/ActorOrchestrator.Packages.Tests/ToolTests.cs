@@ -16,7 +16,7 @@ public sealed class ToolTests(PackedFeed feed)
         UserShell terminal = feed.Open("dev");
 
         Assert.Contains(feed.Version, terminal.Run(feed.Ao, "version"), StringComparison.Ordinal);
-        terminal.Run(feed.Ao, "dev", "--once");
+        terminal.Run(feed.Ao, "dev", "--once", "--nodes", "2", "--rows", "50");
     }
 
     [Fact]

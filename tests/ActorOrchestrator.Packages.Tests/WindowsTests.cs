@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Packages.Tests;
 /// Wine cannot accept TLS connections, so every store serves plaintext.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixture<WinePrefix>
 {
     private const string Runtime = "win-x64";

@@ -7,18 +7,20 @@ namespace ActorOrchestrator.TestRunner;
 /// </summary>
 /// <param name="folder">Gets the results and the output of each project.</param>
 /// <param name="temporary">The temporary folder of the tests; null for that of the system.</param>
-internal sealed class DotnetTest(string folder, string? temporary)
+/// <param name="isSerial">Runs one class at a time.</param>
+internal sealed class DotnetTest(string folder, string? temporary, bool isSerial)
 {
     public async Task<ProjectResult> RunAsync(Job job, CancellationToken cancellation)
     {
         string name = job.FileName;
         string[] filter = job.Filter is null ? [] : ["--filter", job.Filter];
+        string[] serial = isSerial ? ["xUnit.ParallelizeTestCollections=false"] : [];
         var start = new ProcessStartInfo(
             Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
             [
                 "test", job.Project.Assembly, "--nologo", "--results-directory", folder, .. filter,
                 "--logger", $"trx;LogFileName={name}.trx",
-                "--", .. HangDetection(),
+                "--", .. serial, .. HangDetection(),
             ])
         {
             UseShellExecute = false,

@@ -5,12 +5,16 @@ namespace ActorOrchestrator.TestRunner;
 /// cores busy, and more would starve the tests whose leases and elections run in real time.</remarks>
 internal static class Lanes
 {
+    /// <param name="isSerial">Leaves the whole machine to each project.</param>
     public static async Task<ImmutableArray<ProjectResult>> RunAsync(
-        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
+        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation,
+        bool isSerial = false)
     {
         Lock gate = new();
         List<Job> left = [.. jobs];
-        List<ProjectResult>[] lanes = await Task.WhenAll(LaneAsync(waits: true), LaneAsync(waits: false));
+        List<ProjectResult>[] lanes = isSerial
+            ? [await LaneAsync(waits: true)]
+            : await Task.WhenAll(LaneAsync(waits: true), LaneAsync(waits: false));
         return [.. lanes.SelectMany(results => results)];
 
         async Task<List<ProjectResult>> LaneAsync(bool waits)

@@ -56,7 +56,12 @@ async Task<int> RunAsync()
     using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 
     // Results of an earlier run must not be counted; those of test stay while test --slow runs.
-    string folder = Path.Combine("artifacts", selection.IsSlow ? "test-results-slow" : "test-results");
+    string folder = Path.Combine("artifacts", selection switch
+    {
+        { IsSlow: true } => "test-results-slow",
+        { IsExtended: true } => "test-results-extended",
+        _ => "test-results",
+    });
     Directory.CreateDirectory(folder).Delete(recursive: true);
     Directory.CreateDirectory(folder);
 
@@ -65,7 +70,8 @@ async Task<int> RunAsync()
     if (selection is { IsUnit: false, Filter: null }) // For a few tests it costs more than it saves.
     {
         Console.Write("Compiling ahead of time … ");
-        string[] programs = selection.IsSlow ? [Path.Combine("tests", "Benchmarks", "bin", "Debug", "net11.0")] : [];
+        string[] programs =
+            selection.IsBeyondDefault ? [Path.Combine("tests", "Benchmarks", "bin", "Debug", "net11.0")] : [];
         await new ReadyToRun(Path.Combine("artifacts", "ready-to-run"))
             .ApplyAsync([.. programs, .. jobs.Select(job => Path.GetDirectoryName(job.Project.Assembly)!)]);
         Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
@@ -73,7 +79,7 @@ async Task<int> RunAsync()
 
     Console.WriteLine($"Testing {jobs.Length} projects; results go to {folder} …");
     using var scratch = ScratchFolder.TryCreate();
-    var dotnet = new DotnetTest(folder, scratch?.Path);
+    var dotnet = new DotnetTest(folder, scratch?.Path, selection.IsExtended);
     ImmutableArray<ProjectResult> results = await RunJobsAsync(jobs);
     results = results.AddRange(await RunJobsAsync(Plan.Repetitions(jobs, results, selection.Rounds)));
     if (stop.IsCancellationRequested)
@@ -89,7 +95,7 @@ async Task<int> RunAsync()
     return report.HasPassed ? 0 : 1;
 
     Task<ImmutableArray<ProjectResult>> RunJobsAsync(ImmutableArray<Job> some) =>
-        Lanes.RunAsync(some, job => dotnet.RunAsync(job, stop.Token), stop.Token);
+        Lanes.RunAsync(some, job => dotnet.RunAsync(job, stop.Token), stop.Token, isSerial: selection.IsExtended);
 
     void Stop(PosixSignalContext signal)
     {

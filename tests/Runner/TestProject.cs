@@ -7,7 +7,7 @@ namespace ActorOrchestrator.TestRunner;
 /// <summary>What a test project says about itself in its project file.</summary>
 /// <param name="Name">Of its folder, its project file and its assembly.</param>
 /// <param name="Needs">Programs, such as <c>&lt;NeedsEtcd&gt;true&lt;/NeedsEtcd&gt;</c>.</param>
-/// <param name="IsSlow"><c>SlowTests</c>: all of it runs only in <c>--slow</c>.</param>
+/// <param name="IsSlow"><c>SlowTests</c>: none of it is in the default tests.</param>
 /// <param name="MostlyWaits"><c>MostlyWaits</c>: for leases and elections, so it runs beside those that compute.
 /// </param>
 internal sealed record TestProject(

@@ -10,6 +10,7 @@ public static class RealTime
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan MaxPollInterval = TimeSpan.FromMilliseconds(250);
 
     public static TimeProvider Clock => TimeProvider.System;
 
@@ -40,7 +41,7 @@ public static class RealTime
     /// <summary>Polls for a condition that must come true, and that sends no signal.</summary>
     /// <param name="holds">Checks once.</param>
     /// <param name="details">What was found instead, for the message.</param>
-    /// <param name="every">The pause between two checks; 25 milliseconds by default.</param>
+    /// <param name="every">The pause between two checks; by default it grows from 25 to 250 milliseconds.</param>
     /// <param name="what">The condition, for the message.</param>
     public static async Task UntilAsync(
         Func<Task<bool>> holds, Func<string>? details = null, TimeSpan? every = null,
@@ -54,7 +55,7 @@ public static class RealTime
                 throw new TimeoutException($"Not within {Patience}: {what}\n{details?.Invoke()}");
             }
 
-            await DelayAsync(every ?? PollInterval);
+            await DelayAsync(every ?? PauseAfter(Clock.GetElapsedTime(began)));
         }
     }
 
@@ -97,7 +98,11 @@ public static class RealTime
                 }
             }
 
-            await DelayAsync(PollInterval);
+            await DelayAsync(PauseAfter(Clock.GetElapsedTime(began)));
         }
     }
+
+    // A long wait means a busy machine, where frequent checks would take the processor from what they wait for.
+    private static TimeSpan PauseAfter(TimeSpan waited) =>
+        TimeSpan.FromTicks(Math.Clamp(waited.Ticks / 20, PollInterval.Ticks, MaxPollInterval.Ticks));
 }

@@ -13,7 +13,11 @@ public static class Tier
     /// <summary>Is left out of <c>--unit</c>, also if it needs no server: it takes many seconds.</summary>
     public const string Full = "Full";
 
-    /// <summary>Runs only in <c>--slow</c>: it repeats other tests on a second transport, server or screen, or keeps
-    /// up a heavy load.</summary>
+    /// <summary>Runs only in <c>--slow</c>: it takes more than a few seconds, and also passes on a busy machine.
+    /// </summary>
     public const string Slow = "Slow";
+
+    /// <summary>Runs only in <c>--extended</c>, alone, also if its class or project is slow: it keeps up a load that
+    /// needs the whole machine, or spends minutes on repeating other tests.</summary>
+    public const string Extended = "Extended";
 }

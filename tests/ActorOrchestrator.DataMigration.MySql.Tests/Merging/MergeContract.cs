@@ -22,7 +22,7 @@ public sealed class MergeContract(SourceServers servers)
         "CREATE TABLE t (id INT PRIMARY KEY, a DATETIME(6)); INSERT t VALUES (#, '2020-01-01 00:00:00.12345#')";
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
+    [Trait(Tier.Name, Tier.Extended)]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task A_shard_creates_fills_and_alters_a_table_after_the_other_has_done_so(string mode) =>

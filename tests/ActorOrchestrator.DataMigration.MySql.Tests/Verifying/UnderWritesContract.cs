@@ -23,7 +23,7 @@ public sealed class UnderWritesContract(SourceServers servers)
         """;
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task Four_writers_raise_no_false_alarm_in_20_runs()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);

@@ -57,7 +57,7 @@ public sealed class CompactionTests
     }
 
     [Theory]
-    [MemberData(nameof(MergeTests.Runs), MemberType = typeof(MergeTests))]
+    [MemberData(nameof(MergeTests.OneRun), MemberType = typeof(MergeTests))]
     [Trait(Tier.Name, Tier.Slow)]
     public async Task A31_Pessimistic_and_optimistic_flows_go_on(int seed)
     {

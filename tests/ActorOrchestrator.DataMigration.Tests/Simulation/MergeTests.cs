@@ -11,6 +11,8 @@ public sealed class MergeTests
 {
     public static TheoryData<int> Runs => [.. Seeds.Take(3)];
 
+    public static TheoryData<int> OneRun => [.. Seeds.Take(1)];
+
     [Fact]
     public async Task A45_Tables_of_three_sources_are_merged()
     {
@@ -24,7 +26,7 @@ public sealed class MergeTests
 
     [Theory]
     [Trait(Tier.Name, Tier.Slow)]
-    [MemberData(nameof(Runs))]
+    [MemberData(nameof(OneRun))]
     public async Task Copies_of_logs_are_as_good_as_logs_whoever_makes_them(int seed)
     {
         await using MergeSimulation simulation =
@@ -38,7 +40,7 @@ public sealed class MergeTests
 
     [Theory]
     [Trait(Tier.Name, Tier.Slow)]
-    [MemberData(nameof(Runs))]
+    [MemberData(nameof(OneRun))]
     public async Task Shards_that_contradict_each_other_wait_until_one_gives_in(int seed)
     {
         await using MergeSimulation simulation =

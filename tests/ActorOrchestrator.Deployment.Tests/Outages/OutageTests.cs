@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Deployment.Tests.Outages;
 /// Goal: in each outage the page, the exit code, the health endpoint, the shipped rules and the log say the same.
 /// Method: one site of real processes goes through a table of outages; a real Prometheus scrapes it.
 /// </summary>
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class OutageTests
 {
     private const string TaskWarns = "warning task orders";

@@ -65,7 +65,7 @@ public sealed class SessionLossTests
         await using ServerCluster cluster = await ServerCluster.StartAsync(options ?? new());
         ServerProcess server = cluster.Members[0];
         await using var proxy = new TcpProxy(server.ClientPort);
-        await using (var quiet = new WatchedClient(server.Endpoint))
+        await using (var quiet = new WatchedClient(server.Endpoint, o => o.CallDeadline = RealTime.Patience))
         await using (var client = new WatchedClient(proxy.Endpoint))
         {
             EtcdSession session = await client.Client.Lease.OpenSessionAsync(new() { Ttl = Ttl });

@@ -43,6 +43,7 @@ public sealed class AdvisedLoginTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task The_members_of_the_demo_log_in_too()
     {
         using var ao = new AoShell();

@@ -45,7 +45,7 @@ public sealed class ClusterTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_whole_cluster_survives_the_kill_of_its_leader_with_all_rows_and_checkpoints()
     {
         await using ToolProcess dev = Dev("--once --etcd embedded --etcd-members 3 --nodes 3 --rows 20 -o json");

@@ -30,6 +30,7 @@ public sealed class SeveralMachinesTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_worker_returns_at_another_address()
     {
         await using ServerProcess server = await ServerProcess.StartAsync();

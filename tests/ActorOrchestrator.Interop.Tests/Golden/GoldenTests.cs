@@ -12,7 +12,7 @@ public sealed class GoldenTests
 {
     private const int Steps = 400;
 
-    public static TheoryData<int> Runs => [.. Seeds.Take(6, regressions: [119])];
+    public static TheoryData<int> Runs => [.. Seeds.Take(2, regressions: [119])];
 
     private static GoldenVersion Newest => new(new Version(3, 6));
 

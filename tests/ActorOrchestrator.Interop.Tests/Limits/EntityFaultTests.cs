@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// has each of the seven kinds of faults once, or as many faults as <c>AO_FAULTS</c> says.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class EntityFaultTests
 {
     [UnixFact]

@@ -32,7 +32,7 @@ public sealed class ReclaimTests
     [Theory]
     [InlineData("DOTNET_gcConcurrent=0")]
     [InlineData("DOTNET_gcServer=1")]
-    [Trait(Tier.Name, Tier.Slow)]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_folder_of_history_opens_and_takes_writes_under_the_heap_limit_at_which_it_was_written(
         string collector)
     {

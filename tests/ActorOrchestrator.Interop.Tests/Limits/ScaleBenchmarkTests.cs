@@ -2,10 +2,10 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 
 /// <summary>Goal: <c>bench jobs scale</c> keeps working. Method: its short form, whose ratios are not judged.</summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class ScaleBenchmarkTests
 {
-    [LongFact]
+    [UnixFact]
     public async Task All_rows_run_and_the_bytes_of_etcd_are_counted()
     {
         Prerequisites.Require(EtcdBinary.Current.Path);

@@ -8,13 +8,13 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// Method: the short form of <c>bench soak</c>, which judges no timings.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class SoakTests
 {
-    [LongFact]
+    [UnixFact]
     public Task The_short_soak_of_saves_passes() => RunAsync("saves");
 
-    [LongFact]
+    [UnixFact]
     public Task The_short_soak_of_members_passes() => RunAsync("members");
 
     private static async Task RunAsync(string row)

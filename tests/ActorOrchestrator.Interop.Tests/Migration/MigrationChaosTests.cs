@@ -15,7 +15,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration;
 /// sources write; then every row is compared. <c>AO_CHAOS=120</c> kills for two minutes.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
 {
     private const int Masters = 3;

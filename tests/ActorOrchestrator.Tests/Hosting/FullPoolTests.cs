@@ -22,6 +22,7 @@ public sealed class FullPoolTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_leader_with_a_full_pool_keeps_its_session_with_TLS_and_a_login_when_a_member_is_lost()
     {
         await using ServerCluster cluster =
@@ -49,6 +50,7 @@ public sealed class FullPoolTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_leader_with_a_full_pool_keeps_its_session_and_learns_when_it_is_cut_off()
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());

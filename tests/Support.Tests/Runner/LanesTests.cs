@@ -29,6 +29,17 @@ public sealed class LanesTests
     }
 
     [Fact]
+    public async Task A_serial_run_starts_a_project_only_when_the_one_before_has_ended()
+    {
+        Task<ImmutableArray<ProjectResult>> all =
+            Lanes.RunAsync(Jobs, RunAsync, CancellationToken.None, isSerial: true);
+
+        Assert.Equal(("w1", "w2", "c1"), (await NextAsync(), await AfterAsync("w1"), await AfterAsync("w2")));
+        Assert.All(_ends.Values, end => end.TrySetResult());
+        Assert.Equal(["w1", "w2", "c1", "c2", "c3"], (await all).Select(result => result.Project));
+    }
+
+    [Fact]
     public async Task After_an_interruption_nothing_more_is_started()
     {
         using var stop = new CancellationTokenSource();

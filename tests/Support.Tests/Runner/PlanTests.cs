@@ -3,18 +3,22 @@ using ActorOrchestrator.TestRunner;
 
 namespace ActorOrchestrator.TestSupport.Tests.Runner;
 
-/// <summary>Goal: each test runs in <c>test</c> or in <c>test --slow</c>, whichever servers are installed.</summary>
+/// <summary>Goal: each test runs in <c>test</c>, <c>--slow</c> or <c>--extended</c>, whichever servers are installed.
+/// </summary>
 public sealed class PlanTests
 {
+    private const string Default = "Tier!=Slow&Tier!=Extended";
+
     private static readonly Need There = new("NeedsA", "A", [], () => true);
     private static readonly Need Missing = new("NeedsB", "B", [], () => false);
 
     [Theory]
-    [InlineData("", "Pure: Tier!=Slow, Mixed: Tier!=Slow, Server: Tier!=Slow")]
-    [InlineData("--slow", "Mixed: Tier=Slow, Packing: ")]
-    [InlineData("--unit", "Pure: Tier!=Slow&Tier!=Full, Mixed: Tier=Unit&Tier!=Slow")]
+    [InlineData("", $"Pure: {Default}, Mixed: {Default}, Server: {Default}")]
+    [InlineData("--slow", "Mixed: Tier=Slow&Tier!=Extended, Packing: Tier!=Extended")]
+    [InlineData("--extended", "Packing: Tier=Extended")]
+    [InlineData("--unit", $"Pure: {Default}&Tier!=Full, Mixed: Tier=Unit&{Default}")]
     [InlineData("--filter a|b", "Pure: a|b, Mixed: a|b, Server: a|b, Packing: a|b")]
-    [InlineData("--slow --filter a|b", "Mixed: (Tier=Slow)&(a|b), Packing: a|b")]
+    [InlineData("--slow --filter a|b", "Mixed: (Tier=Slow&Tier!=Extended)&(a|b), Packing: (Tier!=Extended)&(a|b)")]
     public void Options_select_projects_and_their_classes(string options, string jobs) =>
         Assert.Equal(jobs, Jobs(PlanOf(There, options)));
 
@@ -53,6 +57,8 @@ public sealed class PlanTests
 
     [Theory]
     [InlineData("--unit --slow")]
+    [InlineData("--unit --extended")]
+    [InlineData("--slow --extended")]
     [InlineData("--filter")]
     [InlineData("--all")]
     [InlineData("--repeat")]
@@ -76,7 +82,7 @@ public sealed class PlanTests
 
     [Fact]
     public void A_program_that_only_slow_tests_need_takes_no_test_out_of_unit() => Assert.Equal(
-        "Pure: Tier!=Slow&Tier!=Full, Mixed: Tier!=Slow&Tier!=Full, Server: Tier!=Slow&Tier!=Full",
+        $"Pure: {Default}&Tier!=Full, Mixed: {Default}&Tier!=Full, Server: {Default}&Tier!=Full",
         Jobs(PlanOf(Need.EtcdWhenSlow, "--unit")));
 
     [Fact]
@@ -91,5 +97,10 @@ public sealed class PlanTests
     private static ImmutableArray<Job> PlanOf(Need need, string options) => Plan.Of(
         [new("Pure", []), new("Mixed", [need]), new("Server", [need]), new("Packing", [need], IsSlow: true)],
         Selection.Parse(options.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-        project => project.Name is "Mixed" ? ImmutableHashSet.Create(Tier.Unit, Tier.Slow) : []);
+        project => project.Name switch
+        {
+            "Mixed" => ImmutableHashSet.Create(Tier.Unit, Tier.Slow),
+            "Packing" => [Tier.Extended],
+            _ => [],
+        });
 }

@@ -4,13 +4,13 @@ namespace ActorOrchestrator.TestSupport;
 internal static class TestServers
 {
 #if MYSQL
-    public const string ContractTier = Tier.Slow;
+    public const string ContractTier = Tier.Extended;
     public const string NoPadCollation = "utf8mb4_0900_bin";
 
     public static ServerKind Kind => ServerKind.MySql;
 #else
-    /// <summary>The tier of a contract that is repeated on MySQL only in <c>--slow</c>. Contracts on values and on
-    /// the DDL of a target do not name it: they always run on both.</summary>
+    /// <summary>The tier of a contract that is repeated on MySQL only in <c>--extended</c>. Contracts on values and
+    /// on the DDL of a target do not name it: they run on MySQL in <c>--slow</c>.</summary>
     public const string ContractTier = Tier.Full;
     public const string NoPadCollation = "utf8mb4_nopad_bin";
 

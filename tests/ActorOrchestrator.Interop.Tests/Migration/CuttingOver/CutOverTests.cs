@@ -38,6 +38,7 @@ public sealed class CutOverTests : IAsyncLifetime
     public Task A_shop_goes_from_MariaDB_to_MariaDB() => MoveAsync(ServerKind.MariaDb);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public Task A_shop_goes_from_MySQL_to_MySQL() => MoveAsync(ServerKind.MySql);
 
     private static string Login(LocalServer server) =>

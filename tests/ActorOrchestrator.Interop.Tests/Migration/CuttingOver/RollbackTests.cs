@@ -28,6 +28,7 @@ public sealed partial class RollbackTests
     private static partial Regex Statements { get; }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Extended)]
     public async Task The_dry_run_names_what_would_stop_a_rollback_to_an_older_release()
     {
         ServerProgram old = ServerProgram.Find(ServerKind.MySql, "5.7") ?? throw Prerequisites.Missing("MySQL 5.7");

@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 /// until each copy ends; whether it gains on the writer between two kills depends on the machine.
 /// </summary>
 [Collection(nameof(DatabaseKillTests))]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class CopyKillTests(ITestOutputHelper log)
 {
     private const int KillsOfShortCopy = 7;

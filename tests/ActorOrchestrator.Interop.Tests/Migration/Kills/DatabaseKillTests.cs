@@ -16,7 +16,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 /// </summary>
 [CollectionDefinition(nameof(DatabaseKillTests), DisableParallelization = true)]
 [Collection(nameof(DatabaseKillTests))]
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class DatabaseKillTests(ITestOutputHelper log)
 {
     private static readonly string[] Modes = ["pessimistic", "optimistic"];

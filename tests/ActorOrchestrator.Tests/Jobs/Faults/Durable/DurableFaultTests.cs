@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Durable;
 /// accounts pay each other. <see cref="BankAudit"/> then checks each transfer and each second.
 /// </summary>
 [Collection(nameof(Fleet))] // Two fleets at once would starve each other's sessions.
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class DurableFaultTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Upgrade;
 /// Method: three real processes of <see cref="UpgradeNode"/> are replaced one at a time, as in a StatefulSet, while
 /// they send every kind of <see cref="Traffic"/>. <see cref="UpgradeAudit"/> judges what they have recorded.
 /// </summary>
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Extended)]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
     private static readonly string[] Members = ["m1", "m2", "m3"];
