@@ -8,6 +8,8 @@ namespace ActorOrchestrator.TestSupport;
 /// it for every test project, so it applies under <c>dotnet test</c> and in an IDE too.</summary>
 public sealed class SkippingFramework(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
+    private const int MinThreads = 8;
+
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
         new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
 
@@ -20,6 +22,10 @@ public sealed class SkippingFramework(IMessageSink diagnostics) : XunitTestFrame
             ITestFrameworkExecutionOptions executionOptions)
         {
             Prerequisites.AddCacheToPath();
+
+            // On a busy machine the pool adds threads slowly, and a test that computes or blocks would delay the
+            // handshakes and leases of the others. The programs that tests start keep the default.
+            ThreadPool.SetMinThreads(Math.Max(MinThreads, Environment.ProcessorCount), 1);
             base.RunTestCases(testCases, new SkippingSink(executionMessageSink, TestRun.IsCi), executionOptions);
         }
     }
