@@ -9,34 +9,36 @@ const string Solution = "ActorOrchestrator.sln", Library = "ActorOrchestrator.Li
 const string Ao = "src/ActorOrchestrator.Cli", Web = "src/ActorOrchestrator.Web";
 const string Runner = "tests/Runner";
 
-// Simulations take several times as long without it. A plain dotnet build stays unoptimized, for debuggers.
-const string Optimized = "-p:Optimize=true";
+// One compilation serves the tests, the benchmarks and the packages. An IDE builds Debug, in folders of its own.
+const string Release = "-p:Configuration=Release", Output = "bin/Release/net11.0";
 const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
 
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
       test                  builds and runs the default tests; unpacks missing servers into a cache folder, without root
-        --slow              runs the other tests of CI: long simulations, real processes, MySQL, packaging
-        --extended          runs the rest, one at a time: faults under sustained load, repetitions, Windows (Wine)
+        --slow              runs all other tests: long simulations, faults on real processes, MySQL, packaging
         --unit              runs the quick tests that need no server
         --library           builds and tests only the library: no migration, change capture or ao
-        --filter EXPRESSION runs the tests that this filter of dotnet test selects, of any tier
+        --filter EXPRESSION runs the tests that this filter of dotnet test selects, of both tiers
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
+      check                 runs the analyzers, the formatter, and the tests of the projects that your changes affect;
+                            it takes the options of test
+        --since COMMIT      counts the changes after this commit; by default the upstream branch, or else HEAD
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
                             jobs durable, jobs scale, entities, migration, mysql, capture or wide with the rows wanted
       pack                  packs all packages into artifacts/packages; with --library, those of the library
       docs                  builds the manual and the API reference as a web site in artifacts/site
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it
-      install               installs the programs of all tests system-wide, as root; only some slow tests need that
+      install               installs the missing programs of all tests, as root; only some slow tests need that
       build                 compiles everything with the analyzers, which run and test leave out
       restore, help
     """;
 
-string program = Path.Combine(Ao, "bin", "Debug", "net11.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
+string program = Path.Combine(Ao, Output, OperatingSystem.IsWindows() ? "ao.exe" : "ao");
 string dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 bool fix = false, interrupted = false, isLibrary = false;
-string? runtime = null;
+string? runtime = null, since = null;
 string[] passedOn = [];
 Process? child = null;
 List<string> asked = [], selection = [];
@@ -44,6 +46,7 @@ Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
     ["test"] = [BuildRunner, Prepare, BuildTests, Test],
+    ["check"] = [Restore, Build, Format, Prepare, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["docs"] = [Restore, Docs],
@@ -68,10 +71,12 @@ for (int i = 0; i < args.Length; i++)
             asked.Add(args[i]);
             runtime = args[++i];
             break;
-        case "--unit" or "--slow" or "--extended": selection.Add(args[i]); break;
+        case "--unit" or "--slow": selection.Add(args[i]); break;
         case "--library": isLibrary = true; break;
         case "--fix": fix = true; break;
         case "--filter" or "--repeat" when i + 1 < args.Length: selection.AddRange(args[i], args[++i]); break;
+        case "--since" when i + 1 < args.Length: since = args[++i]; break;
+        case "--since": return Fail("--since needs a commit, such as HEAD~3.", exit: 2);
         case "--filter": return Fail("--filter needs an expression, such as FullyQualifiedName~Raft.", exit: 2);
         case "--repeat": return Fail("--repeat needs a number, such as 20.", exit: 2);
         case "--help" or "-h": return Say(Help);
@@ -82,16 +87,33 @@ for (int i = 0; i < args.Length; i++)
     }
 }
 
-if (selection is not [] && !asked.Contains("test"))
+bool runsTests = asked.Contains("test") || asked.Contains("check");
+if (selection is not [] && !runsTests)
 {
-    return Fail($"{selection[0]} is an option of the target test: run ./build.sh help.", exit: 2);
+    return Fail($"{selection[0]} is an option of the targets test and check: run ./build.sh help.", exit: 2);
+}
+
+if (since is not null && !asked.Contains("check"))
+{
+    return Fail("--since is an option of the target check: run ./build.sh help.", exit: 2);
+}
+
+if (asked.Contains("check"))
+{
+    if (asked.Contains("test"))
+    {
+        return Fail("Give only one of test and check: check runs a part of the same tests.", exit: 2);
+    }
+
+    bool hasUpstream = Process.RunAndCaptureText("git", ["rev-parse", "@{upstream}"]).ExitStatus.ExitCode == 0;
+    selection.AddRange("--since", since ?? (hasUpstream ? "@{upstream}" : "HEAD"));
 }
 
 if (isLibrary)
 {
-    if (!asked.Contains("test") && !asked.Contains("pack"))
+    if (!runsTests && !asked.Contains("pack"))
     {
-        return Fail("--library is an option of the targets test and pack: run ./build.sh help.", exit: 2);
+        return Fail("--library is an option of the targets test, check and pack: run ./build.sh help.", exit: 2);
     }
 
     selection.Add("--library");
@@ -123,7 +145,7 @@ int Build() => Stamping([Ao, Runner], () => MsBuild("Building and analyzing", So
 int Compiling(string what) => MsBuild("Building", what, "-p:RunAnalyzers=false");
 
 int MsBuild(string step, params string[] arguments) =>
-    Timed(step, ["msbuild", .. arguments, "-nologo", "-v:q", "-m", Optimized]);
+    Timed(step, ["msbuild", .. arguments, "-nologo", "-v:q", "-m", Release]);
 
 // A step that may take minutes says so before it begins. What it prints itself are warnings and errors.
 int Timed(string step, params string[] arguments)
@@ -145,7 +167,7 @@ int BuildTests()
     }
 
     IEnumerable<string> tests = Directory.GetDirectories("tests", "*.Tests")
-        .Select(folder => Path.Combine(folder, "bin", "Debug", "net11.0", $"{Path.GetFileName(folder)}.dll"));
+        .Select(folder => Path.Combine(folder, Output, $"{Path.GetFileName(folder)}.dll"));
     return IsBuilt(Runner, [program, .. tests]) ? 0 : Stamping([Ao, Runner], Restore, () => Compiling(Solution));
 }
 
@@ -154,15 +176,8 @@ bool IsBuilt(string project, params string[] outputs)
 {
     bool canGainPage = OnPath("node") && !HasPage();
     return !canGainPage && outputs.All(File.Exists) && File.Exists(StampOf(project))
-        && File.ReadAllText(StampOf(project)) == FingerprintOfSources() && !WasCompiledAfter(StampOf(project));
+        && File.ReadAllText(StampOf(project)) == FingerprintOfSources();
 }
-
-// By a plain dotnet build, whose assemblies are not optimized.
-bool WasCompiledAfter(string stamp) => Directory.GetDirectories("src")
-    .Select(project => Path.Combine(project, "obj", "Debug", "net11.0"))
-    .Where(Directory.Exists)
-    .SelectMany(folder => Directory.GetFiles(folder, "*.dll"))
-    .Any(assembly => File.GetLastWriteTimeUtc(assembly) > File.GetLastWriteTimeUtc(stamp));
 
 bool HasPage() => File.Exists($"{Web}/obj/page/index.html");
 
@@ -221,28 +236,30 @@ int Bench()
     return Dotnet(["run", "-c", "Release", "--project", "tests/Benchmarks", "--", .. passedOn]);
 }
 
-int BuildRunner() => MsBuild("Building the test runner", Runner, "-restore", "-p:RunAnalyzers=false");
+int BuildRunner() => IsBuilt(Runner, $"{Runner}/{Output}/Runner.dll")
+    ? 0
+    : MsBuild("Building the test runner", Runner, "-restore", "-p:RunAnalyzers=false");
 
 int Install() => CallRunner("install");
 int Prepare() => CallRunner("prepare");
 int Test() => CallRunner("run");
-int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net11.0/Runner.dll", verb, .. selection]);
+int CallRunner(string verb) => Dotnet([$"{Runner}/{Output}/Runner.dll", verb, .. selection]);
 
-int Pack() => Release("artifacts/packages", "pack", isLibrary ? Library : "src/Packages.proj");
+int Pack() => Produce("artifacts/packages", "pack", isLibrary ? Library : "src/Packages.proj");
 
 int Docs() => Dotnet("run", "--file", ".ci/docs/site.cs");
 
 int Publish()
 {
     runtime ??= PortableRuntime();
-    return Release($"artifacts/publish/{runtime}", "publish", Ao, "-r", runtime, "--self-contained");
+    return Produce($"artifacts/publish/{runtime}", "publish", Ao, "-r", runtime, "--self-contained");
 }
 
 // An SDK that a Linux distribution has built names its own runtime, such as ubuntu.24.04-x64, which NuGet lacks.
 string PortableRuntime() =>
     Capture("msbuild", Ao, "-getProperty:NETCoreSdkPortableRuntimeIdentifier").Output.Trim();
 
-int Release(string folder, params string[] command)
+int Produce(string folder, params string[] command)
 {
     int exit = Dotnet([.. command, "-c", "Release", "--nologo", "-o", folder, "-p:RunAnalyzers=false"]);
     if (exit != 0)

@@ -27,7 +27,7 @@ public sealed class AppHostTests : IDisposable
         await RealTime.Expect(app.ResourceNotifications.WaitForResourceHealthyAsync("etcd"), "a healthy etcd");
 
         string etcd = (await app.GetConnectionStringAsync("etcd"))!;
-        await using var client = EtcdClient.Connect(etcd);
+        await using var client = TestClient.Connect(etcd);
         await RealTime.Eventually(async () =>
         {
             IEnumerable<int> claimsOfEachSession = (await client.Kv.GetAsync(KeyRange.Prefix("/shop/"))).Kvs

@@ -6,7 +6,6 @@ namespace ActorOrchestrator.MySql.Tests;
 /// Goal: the servers of tests and of ao dev are of the right kind, keep their data, and leave nothing behind.
 /// Method: a real server is killed, restarted and disposed.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class LocalServerContract
 {
     [Fact]

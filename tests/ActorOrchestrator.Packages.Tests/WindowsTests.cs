@@ -8,7 +8,6 @@ namespace ActorOrchestrator.Packages.Tests;
 /// Wine cannot accept TLS connections, so every store serves plaintext.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
-[Trait(Tier.Name, Tier.Extended)]
 public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixture<WinePrefix>
 {
     private const string Runtime = "win-x64";
@@ -40,7 +39,7 @@ public sealed class WindowsTests(PackedFeed feed, WinePrefix wine) : IClassFixtu
         string folder = await wine.CreateFolderAsync("etcd");
         ImmutableArray<int> ports = FreePorts.Take(2);
         string endpoint = $"http://127.0.0.1:{ports[0]}";
-        string[] connection = ["--endpoints", endpoint, "--timeout", "100s"];
+        string[] connection = ["--endpoints", endpoint];
         await using ToolProcess etcd = wine.Start(
             folder, Ao, "etcd", "--name=東京", "--data-dir=Zürich", $"--listen-client-urls={endpoint}",
             $"--listen-peer-urls=http://127.0.0.1:{ports[1]}");

@@ -7,21 +7,22 @@ namespace ActorOrchestrator.TestRunner;
 /// </summary>
 /// <param name="folder">Gets the results and the output of each project.</param>
 /// <param name="temporary">The temporary folder of the tests; null for that of the system.</param>
-/// <param name="isSerial">Runs one class at a time.</param>
-internal sealed class DotnetTest(string folder, string? temporary, bool isSerial)
+internal sealed class DotnetTest(string folder, string? temporary)
 {
     public async Task<ProjectResult> RunAsync(Job job, CancellationToken cancellation)
     {
         string name = job.FileName;
-        string[] filter = job.Filter is null ? [] : ["--filter", job.Filter];
-        string[] serial = isSerial ? ["xUnit.ParallelizeTestCollections=false"] : [];
-        var start = new ProcessStartInfo(
+        string times = Path.Combine(folder, $"{name}.times");
+        string[] serial = job.Lane is Lane.Alone ? ["xUnit.ParallelizeTestCollections=false"] : [];
+        string[] command =
+        [
+            .. UnixLauncher.Of(times, isLowPriority: job.Lane is Lane.Background),
             Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-            [
-                "test", job.Project.Assembly, "--nologo", "--results-directory", folder, .. filter,
-                "--logger", $"trx;LogFileName={name}.trx",
-                "--", .. serial, .. HangDetection(),
-            ])
+            "test", job.Project.Assembly, "--nologo", "--results-directory", folder, "--filter", job.Filter,
+            "--logger", $"trx;LogFileName={name}.trx",
+            "--", .. serial, .. HangDetection(),
+        ];
+        var start = new ProcessStartInfo(command[0], command[1..])
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -57,8 +58,13 @@ internal sealed class DotnetTest(string folder, string? temporary, bool isSerial
         string trx = Path.Combine(folder, $"{name}.trx");
         bool hasResults = File.Exists(trx) && !cancellation.IsCancellationRequested;
         var result = new ProjectResult(
-            job.Project.Name, process.ExitCode, Stopwatch.GetElapsedTime(began),
-            hasResults ? TestResult.Read(XDocument.Load(trx)) : []);
+            job.Name, process.ExitCode, Stopwatch.GetElapsedTime(began),
+            hasResults ? TestResult.Read(XDocument.Load(trx)) : [])
+        {
+            ProcessorTime = File.Exists(times)
+                ? UnixLauncher.ProcessorTimeIn(await File.ReadAllTextAsync(times, CancellationToken.None))
+                : null,
+        };
 
         // In one piece, because other lanes print too. A project in which a filter found nothing has no line.
         if (!cancellation.IsCancellationRequested && (result.ExitCode != 0 || !result.Tests.IsEmpty))

@@ -1,38 +1,57 @@
 namespace ActorOrchestrator.TestRunner;
 
-/// <summary>Runs projects that mostly wait beside projects that compute.</summary>
-/// <remarks>Each lane runs one project at a time, and helps the other when it has none left. Two lanes keep two
-/// cores busy, and more would starve the tests whose leases and elections run in real time.</remarks>
+/// <summary>What may run beside a job.</summary>
+internal enum Lane
+{
+    /// <summary>Its tests have real deadlines, but tolerate one other such job.</summary>
+    Shared,
+
+    /// <summary>Its tests keep up a load under short leases, so only the background runs beside each of them.</summary>
+    Alone,
+
+    /// <summary>Its tests only compute, at the lowest priority, in the time that the others leave.</summary>
+    Background,
+}
+
+/// <summary>Keeps the cores busy without starving the tests whose leases and elections run in real time.</summary>
+/// <remarks>Beside other clusters, a test under sustained load loses its sessions. Each takeover then adds load, and
+/// the test takes many times as long, or fails. Alone, it leaves the cores idle while it waits for a lease to expire.
+/// The background fills that time, and its low priority keeps it from delaying a keep-alive.</remarks>
 internal static class Lanes
 {
-    /// <param name="isSerial">Leaves the whole machine to each project.</param>
     public static async Task<ImmutableArray<ProjectResult>> RunAsync(
-        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation,
-        bool isSerial = false)
+        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
     {
         Lock gate = new();
         List<Job> left = [.. jobs];
-        List<ProjectResult>[] lanes = isSerial
-            ? [await LaneAsync(waits: true)]
-            : await Task.WhenAll(LaneAsync(waits: true), LaneAsync(waits: false));
-        return [.. lanes.SelectMany(results => results)];
+        List<ProjectResult> results = [];
+        await Task.WhenAll(ForegroundAsync(), DrainAsync(Lane.Background));
+        return [.. results];
 
-        async Task<List<ProjectResult>> LaneAsync(bool waits)
+        async Task ForegroundAsync()
         {
-            List<ProjectResult> results = [];
-            while (!cancellation.IsCancellationRequested && Take(waits) is { } job)
-            {
-                results.Add(await run(job));
-            }
-
-            return results;
+            await Task.WhenAll(DrainAsync(Lane.Shared), DrainAsync(Lane.Shared));
+            await DrainAsync(Lane.Alone);
+            await DrainAsync(Lane.Background);
         }
 
-        Job? Take(bool waits)
+        async Task DrainAsync(Lane lane)
+        {
+            while (!cancellation.IsCancellationRequested && Take(lane) is { } job)
+            {
+                ProjectResult result = await run(job);
+                lock (gate)
+                {
+                    results.Add(result);
+                }
+            }
+        }
+
+        Job? Take(Lane lane)
         {
             lock (gate)
             {
-                Job? next = left.Find(job => job.Project.MostlyWaits == waits) ?? left.FirstOrDefault();
+                Job? next = left.Find(job => job.Lane == lane);
                 if (next is not null)
                 {
                     left.Remove(next);

@@ -45,6 +45,16 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         Launcher = "mariadbd",
     };
 
+    /// <summary>The scripts that copy a node's state call <c>rsync</c> and <c>lsof</c>.</summary>
+    public static readonly Need Galera = new(
+        "NeedsGalera",
+        "Galera",
+        ["galera-4", "mariadb-server", "rsync", "lsof"],
+        () => Exists("/usr/lib/galera/libgalera_smm.so") && Exists("wsrep_sst_rsync"))
+    {
+        IsSlow = true,
+    };
+
     public static readonly Need MySql =
         FromConda("NeedsMySql", "MySQL 8.4", "mysql", "mysqld", "mysql-server=8.4", "mysql-client=8.4") with
         {
@@ -88,7 +98,8 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
-        Etcd, EtcdWhenSlow, CurrentEtcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Nginx, Wine,
+        Etcd, EtcdWhenSlow, CurrentEtcd, MariaDb, Galera, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus, Nginx,
+        Wine,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
             ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),

@@ -41,9 +41,13 @@ internal sealed record TestResult(string Class, string Name, string Outcome, Tim
     }
 }
 
-/// <summary>How the run of one project ended.</summary>
-/// <param name="Project">Its name.</param>
+/// <summary>How one job ended.</summary>
+/// <param name="Project">The name of the job.</param>
 /// <param name="ExitCode">Of <c>dotnet test</c>; a crash or a hang shows only here.</param>
 /// <param name="Elapsed">From start to end, whatever ran beside it.</param>
 /// <param name="Tests">Those that have ended.</param>
-internal sealed record ProjectResult(string Project, int ExitCode, TimeSpan Elapsed, ImmutableArray<TestResult> Tests);
+internal sealed record ProjectResult(string Project, int ExitCode, TimeSpan Elapsed, ImmutableArray<TestResult> Tests)
+{
+    /// <summary>With the programs that its tests have started and waited for. Windows does not report it.</summary>
+    public TimeSpan? ProcessorTime { get; init; }
+}

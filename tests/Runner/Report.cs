@@ -7,12 +7,28 @@ internal sealed record Report(ImmutableArray<ProjectResult> Results, bool IsFilt
 {
     private const int SlowestClasses = 10;
 
+    /// <summary>Whether a skipped test fails the run, whatever its reason.</summary>
+    public bool RequiresAll { get; init; }
+
     public bool HasPassed => !Failures().Any();
 
     private IEnumerable<TestResult> Tests => Results.SelectMany(result => result.Tests);
 
     public static string LineOf(ProjectResult result) =>
-        $"{result.Elapsed.TotalSeconds,6:0} s  {Short(result.Project),-26}{Sum(result.Tests)}";
+        $"{Times(result.Elapsed, result.ProcessorTime)}{Short(result.Project),-32}{Sum(result.Tests)}";
+
+    /// <summary>The sum of the processor time, and how much of the machine it has left unused.</summary>
+    public string LineOfAll(TimeSpan elapsed, int cores)
+    {
+        if (Results.Any(result => result.ProcessorTime is null))
+        {
+            return $"{Times(elapsed, processorTime: null)}in all";
+        }
+
+        var used = TimeSpan.FromTicks(Results.Sum(result => result.ProcessorTime.GetValueOrDefault().Ticks));
+        double unused = 1 - (used / (elapsed * cores));
+        return $"{Times(elapsed, used)}in all; {unused * 100:0}% of {cores} cores were left unused";
+    }
 
     public IEnumerable<string> Lines() =>
     [
@@ -20,15 +36,19 @@ internal sealed record Report(ImmutableArray<ProjectResult> Results, bool IsFilt
         .. Results.SelectMany(result => result.Tests.GroupBy(test => test.Class, StringComparer.Ordinal)
                 .Select(tests => (result.Project, tests.Key, Seconds: tests.Sum(test => test.Duration.TotalSeconds))))
             .OrderByDescending(one => one.Seconds).Take(SlowestClasses)
-            .Select(one => $"{one.Seconds,6:0} s  {Short(one.Project),-26}{one.Key.Split('.')[^1]}"),
+            .Select(one => $"{one.Seconds,6:0} s  {Short(one.Project),-32}{one.Key.Split('.')[^1]}"),
         .. Failures(),
         .. Skips(),
         Sum(Tests),
     ];
 
-    public static string Short(string project) => project is "ActorOrchestrator.Tests"
-        ? project
-        : project.Replace("ActorOrchestrator.", "", StringComparison.Ordinal);
+    private static string Short(string project) =>
+        project.StartsWith("ActorOrchestrator.Tests", StringComparison.Ordinal)
+            ? project
+            : project.Replace("ActorOrchestrator.", "", StringComparison.Ordinal);
+
+    private static string Times(TimeSpan elapsed, TimeSpan? processorTime) =>
+        $"{elapsed.TotalSeconds,6:0} s  " + (processorTime is { } used ? $"{used.TotalSeconds,5:0} s of CPU  " : "");
 
     private static string Sum(IEnumerable<TestResult> tests) =>
         $"{tests.Count(test => test.HasPassed)} passed, {tests.Count(test => test.HasFailed)} failed"
@@ -64,6 +84,11 @@ internal sealed record Report(ImmutableArray<ProjectResult> Results, bool IsFilt
         if (Tests.All(test => test.WasSkipped))
         {
             yield return "Failed: no test ran.";
+        }
+
+        foreach (TestResult skipped in Tests.Where(test => test.WasSkipped && RequiresAll))
+        {
+            yield return $"Failed: {skipped.Name} was skipped, and CI runs every test.";
         }
     }
 }

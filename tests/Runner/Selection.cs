@@ -5,8 +5,9 @@ namespace ActorOrchestrator.TestRunner;
 /// <summary>Which tests were asked for. Classes say where they belong by the trait <c>Tier</c> of tests/Support.
 /// </summary>
 /// <param name="IsUnit"><c>--unit</c>: quick tests without a server.</param>
-/// <param name="IsSlow"><c>--slow</c>: what CI runs after the default tests.</param>
-/// <param name="Filter"><c>--filter</c>: an expression of <c>dotnet test</c>. Alone, it searches all tiers.</param>
+/// <param name="IsSlow"><c>--slow</c>: all tests that a run without options leaves out.</param>
+/// <param name="Filter"><c>--filter</c>: an expression of <c>dotnet test</c>. By itself, it searches both tiers.
+/// </param>
 /// <param name="Rounds"><c>--repeat</c>: how often each test runs.</param>
 internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, string? Filter = null, int Rounds = 1)
 {
@@ -15,11 +16,16 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
     /// <summary><c>--library</c>: only the projects of the library's solution filter.</summary>
     public bool IsLibrary { get; init; }
 
-    /// <summary><c>--extended</c>: what neither a run without options nor <c>--slow</c> includes.</summary>
-    public bool IsExtended { get; init; }
+    /// <summary><c>--since</c>: only the projects that the changes after this commit affect.</summary>
+    public string? Since { get; init; }
 
-    /// <summary>Whether slow projects, and the programs that only slow tests need, are part of the run.</summary>
-    public bool IsBeyondDefault => IsSlow || IsExtended;
+    /// <summary>Whether a project may have no test that was asked for.</summary>
+    public bool IsFiltered => Filter is not null;
+
+    public bool IncludesAlone => IsSlow || (IsFiltered && !IsUnit);
+
+    /// <summary>The expression that selects the tests of a project that run alone.</summary>
+    public string AloneExpression => Narrowed("Tier=Alone");
 
     /// <exception cref="FormatException">An option is unknown, or the options contradict each other.</exception>
     public static Selection Parse(ReadOnlySpan<string> options)
@@ -29,52 +35,51 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
             [] => new(),
             ["--unit", .. var rest] => Parse(rest) with { IsUnit = true },
             ["--slow", .. var rest] => Parse(rest) with { IsSlow = true },
-            ["--extended", .. var rest] => Parse(rest) with { IsExtended = true },
             ["--library", .. var rest] => Parse(rest) with { IsLibrary = true },
+            ["--since", var commit, .. var rest] => Parse(rest) with { Since = commit },
             ["--filter", var filter, .. var rest] => Parse(rest) with { Filter = filter },
             ["--repeat", var count, .. var rest] => Parse(rest) with { Rounds = ParseRounds(count) },
             _ => throw new FormatException($"Unknown option '{options[0]}': run ./build.sh help."),
         };
-        return selection is { IsUnit: true, IsBeyondDefault: true } or { IsSlow: true, IsExtended: true }
-            ? throw new FormatException("Give only one of --unit, --slow and --extended: they share no test.")
+        return selection is { IsUnit: true, IsSlow: true }
+            ? throw new FormatException("Give only one of --unit and --slow: they share no test.")
             : selection;
     }
 
     /// <summary>Whether a project is built at all.</summary>
     public bool Covers(TestProject project) => project.IsOfLibrary || !IsLibrary;
 
-    /// <summary>Whether a project is worth starting.</summary>
+    /// <summary>Whether a project is worth starting for its tests that do not run alone.</summary>
     /// <param name="project">The project.</param>
     /// <param name="tiers">The tiers that its classes name.</param>
     public bool Includes(TestProject project, IReadOnlySet<string> tiers) => this switch
     {
-        { IsExtended: true } => tiers.Contains("Extended"),
         { IsSlow: true } => project.IsSlow || tiers.Contains("Slow"),
         { IsUnit: true } => !project.IsSlow && (!project.NeedsServer || tiers.Contains("Unit")),
-        _ => !project.IsSlow || Filter is not null,
+        _ => !project.IsSlow || IsFiltered,
     };
 
     /// <summary>What is installed for a project before a run. That of slow tests waits for <c>--slow</c>, also if a
     /// filter might find one of them.</summary>
-    public IEnumerable<Need> NeedsOf(TestProject project) => IsUnit || (project.IsSlow && !IsBeyondDefault)
+    public IEnumerable<Need> NeedsOf(TestProject project) => IsUnit || (project.IsSlow && !IsSlow)
         ? []
-        : project.Needs.Where(need => IsBeyondDefault || !need.IsSlow);
+        : project.Needs.Where(need => IsSlow || !need.IsSlow);
 
-    /// <summary>The expression that selects in a project; null selects all.</summary>
-    /// <remarks>Each test matches exactly one of the expressions for no option, <c>--slow</c> and <c>--extended</c>,
-    /// whatever its traits say.</remarks>
-    public string? ExpressionFor(TestProject project)
+    /// <summary>The expression that selects the tests of a project that do not run alone.</summary>
+    /// <remarks>Whatever its traits say, each test matches exactly one of three expressions: that without options,
+    /// that of <c>--slow</c>, and <see cref="AloneExpression"/>.</remarks>
+    public string ExpressionFor(TestProject project)
     {
-        const string Default = "Tier!=Slow&Tier!=Extended";
-        string? tier = this switch
+        const string NotAlone = "Tier!=Alone", Default = $"Tier!=Slow&{NotAlone}";
+        return Narrowed(this switch
         {
             { IsUnit: true } => project.NeedsServer ? $"Tier=Unit&{Default}" : $"{Default}&Tier!=Full",
-            { IsSlow: true } => project.IsSlow ? "Tier!=Extended" : "Tier=Slow&Tier!=Extended",
-            { IsExtended: true } => "Tier=Extended",
-            _ => Filter is null ? Default : null,
-        };
-        return tier is not null && Filter is not null ? $"({tier})&({Filter})" : tier ?? Filter;
+            { IsSlow: true } => project.IsSlow ? NotAlone : $"Tier=Slow&{NotAlone}",
+            _ => IsFiltered ? NotAlone : Default,
+        });
     }
+
+    private string Narrowed(string tier) => Filter is null ? tier : $"({tier})&({Filter})";
 
     private static int ParseRounds(string text)
     {

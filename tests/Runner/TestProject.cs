@@ -8,17 +8,18 @@ namespace ActorOrchestrator.TestRunner;
 /// <param name="Name">Of its folder, its project file and its assembly.</param>
 /// <param name="Needs">Programs, such as <c>&lt;NeedsEtcd&gt;true&lt;/NeedsEtcd&gt;</c>.</param>
 /// <param name="IsSlow"><c>SlowTests</c>: none of it is in the default tests.</param>
-/// <param name="MostlyWaits"><c>MostlyWaits</c>: for leases and elections, so it runs beside those that compute.
-/// </param>
+/// <param name="OnlyComputes"><c>OnlyComputes</c>: no test has a real deadline, so it runs in the background.</param>
 internal sealed record TestProject(
-    string Name, ImmutableArray<Need> Needs, bool IsSlow = false, bool MostlyWaits = false)
+    string Name, ImmutableArray<Need> Needs, bool IsSlow = false, bool OnlyComputes = false)
 {
-    public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net11.0", $"{Name}.dll");
+    public string Assembly => Path.Combine(OutputOf(Path.Combine("tests", Name)), $"{Name}.dll");
 
     public bool IsOfLibrary { get; init; }
 
     /// <summary>Whether its classes without a tier do.</summary>
     public bool NeedsServer => Needs.Any(need => !need.IsSlow);
+
+    public static string OutputOf(string projectFolder) => Path.Combine(projectFolder, "bin", "Release", "net11.0");
 
     public static ImmutableArray<TestProject> FindAll() =>
     [
@@ -33,7 +34,7 @@ internal sealed record TestProject(
     public static TestProject Parse(string name, XDocument file)
     {
         bool Says(string property) => file.Descendants(property).Any(value => (bool)value);
-        return new(name, [.. Need.All.Where(need => Says(need.Property))], Says("SlowTests"), Says("MostlyWaits"));
+        return new(name, [.. Need.All.Where(need => Says(need.Property))], Says("SlowTests"), Says("OnlyComputes"));
     }
 
     /// <summary>The values of the trait <c>Tier</c> in a built assembly. Asking <c>dotnet test</c> takes seconds.

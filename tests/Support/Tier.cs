@@ -17,7 +17,7 @@ public static class Tier
     /// </summary>
     public const string Slow = "Slow";
 
-    /// <summary>Runs only in <c>--extended</c>, alone, also if its class or project is slow: it keeps up a load that
-    /// needs the whole machine, or spends minutes on repeating other tests.</summary>
-    public const string Extended = "Extended";
+    /// <summary>Runs only in <c>--slow</c>, also if its class or project names another tier, and with no other real
+    /// deadline on the machine: it keeps up a load under short leases, or needs both cores.</summary>
+    public const string Alone = "Alone";
 }

@@ -7,6 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Handlers;
 
 /// <summary>Goal: a feed that is declared in code loses nothing through failures and deploys. Method: hosts that share
 /// an etcd, on a real server.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<ServerFixture>, IAsyncLifetime
 {
     private App _store = null!;
@@ -202,7 +203,7 @@ public sealed class DeclaredFeedTests(ServerFixture fixture) : IClassFixture<Ser
     public async Task The_ids_of_a_handler_are_held_until_the_checkpoint_has_passed_its_batch()
     {
         await using App app = await StartAsync(OnlyA);
-        await using var etcd = EtcdClient.Connect(_store.Etcd);
+        await using var etcd = TestClient.Connect(_store.Etcd);
         await app.CalledAsync("end s.a");
         IdHold? hold = null;
         app.Calls.Then = (call, _) =>

@@ -39,7 +39,7 @@ public sealed class HandlerTests
         await using App app = await App.StartAsync(o => o
             .AddFeed(FeedDefinition.Parse("name: app\nsource: { type: etcd, prefix: /s/ }\nsink: { type: app }"))
             .AddHandlers("app", feed => feed.Handle<Pair, Pairs>("etcd.kv").WithTimeout(TimeSpan.FromSeconds(1))));
-        await using var etcd = EtcdClient.Connect(app.Etcd);
+        await using var etcd = TestClient.Connect(app.Etcd);
         await app.CalledAsync("end etcd.kv");
         using var release = new ManualResetEventSlim();
         CancellationToken token = default;

@@ -109,7 +109,7 @@ public sealed class JobRouteTests : IAsyncLifetime
 
     private async Task ExpireOldestIdAsync()
     {
-        await using var etcd = EtcdClient.Connect(_app.Etcd);
+        await using var etcd = TestClient.Connect(_app.Etcd);
         RangePage ids = await etcd.Kv.RangePagesAsync(KeyRange.Prefix("/jobs/__ao__/jobs/seen/")).SingleAsync();
         await etcd.Kv.DeleteAsync(ids.Kvs.MinBy(id => id.CreateRevision)!.Key.ToStringUtf8());
     }

@@ -5,6 +5,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Handlers;
 
 /// <summary>Goal: no version of an application gets a made-up value or misses one, in either order of a migration and
 /// a deploy. Method: hosts that share an etcd, on a real server. Each starts with the row (1, 'fragile', 5).</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<ServerFixture>, IAsyncLifetime
 {
     private App _store = null!;
@@ -42,7 +43,6 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("ALTER TABLE a DROP note")]
     [InlineData("CREATE TABLE b (id INT KEY, level INT); DROP TABLE a; RENAME TABLE b TO a")]
     public async Task A_nullable_member_that_loses_its_column_waits_for_a_version_without_it(string migration)
@@ -159,7 +159,6 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_version_that_is_ahead_of_the_rename_of_a_table_waits_for_it_and_loses_no_delete()
     {
         await (await StartedAsync<Noted>()).DisposeAsync();
@@ -184,7 +183,6 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_rollback_of_the_rename_of_the_only_table_loses_no_delete()
     {
         await SqlAsync("RENAME TABLE a TO b");
@@ -201,7 +199,6 @@ public sealed class MigrationTests(ServerFixture fixture) : IClassFixture<Server
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_table_that_is_rotated_under_its_name_holds_up_the_feed_until_a_version_accepts_that()
     {
         await using (App old = await StartedAsync<Noted>())

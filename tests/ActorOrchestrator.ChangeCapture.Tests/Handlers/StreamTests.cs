@@ -54,7 +54,7 @@ public sealed class StreamTests
     public async Task A_feed_that_moves_away_revokes_its_changes_and_sends_them_to_the_next_process()
     {
         await using App first = await App.StartAsync(o => Feed(o, "first"));
-        await using var etcd = EtcdClient.Connect(first.Etcd);
+        await using var etcd = TestClient.Connect(first.Etcd);
         await etcd.Kv.PutAsync("/s/a", "1");
         PendingChange<Pair> unacknowledged = await NextAsync(first);
 

@@ -13,7 +13,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Processes;
 /// <summary>Goal: in each format with schemas, the last message of a key is its row, and no change follows a watermark
 /// that covers it. Method: writers and DDLs on a server whose log has no names, and <c>ao</c> that is killed by a seed.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class FormatKillTests(ServerFixture fixture) : IClassFixture<ServerFixture>
 {
     private const int Rows = 700;

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Processes;
 /// sequence is. In both cases, the first arrivals in a partition are in order. Method: writers on 21 keys, <c>ao</c>
 /// that is killed while the broker holds a request of it, and three brokers with twelve partitions that hold,
 /// refuse and throttle others by a seed.</summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private const int Rows = 21;

@@ -40,9 +40,9 @@ public sealed class KillTests : IAsyncLifetime
             file, $"name: shop\n{Rig.Source(server)}tables: [w.t]\nformat: row\n"
             + $"sink: {{ type: http, url: '{hook.Url}', max-changes: 200 }}");
         _etcd = $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
-        await using var etcd = EtcdClient.Connect(_etcd);
+        await using var etcd = TestClient.Connect(_etcd);
         StartEtcd();
-        Start("n1", "feed", "run", file, "--name", "n1", "--timeout", "50s");
+        Start("n1", "feed", "run", file, "--name", "n1");
         Start("n2", "node", "--with", "cdc", "--name", "n2");
         Start("n3", "node", "--with", "cdc", "--name", "n3");
         async Task<FeedView> ReachAsync(int rows, string? former = null)
@@ -109,7 +109,7 @@ public sealed class KillTests : IAsyncLifetime
         StartEtcd();
         Start("n1", "node", "--with", "cdc", "--name", "n1");
         await _running["etcd"].LineAsync(line => line.Contains("ready to serve", StringComparison.Ordinal), "etcd");
-        await using var etcd = EtcdClient.Connect(_etcd);
+        await using var etcd = TestClient.Connect(_etcd);
         await etcd.Kv.PutAsync("/s/a", "1");
 
         await new FeedClient(etcd).ApplyAsync(FeedDefinition.Parse(

@@ -7,6 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Running;
 
 /// <summary>Goal: feeds are spread evenly over the captures, and no move loses or repeats a change. Method: the real
 /// reactors and processors with the etcd source, in virtual time.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class BalancingTests
 {
     [Fact]

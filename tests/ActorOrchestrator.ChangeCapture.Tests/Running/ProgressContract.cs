@@ -5,13 +5,12 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Running;
 
 /// <summary>Goal: a slow sink gets everything once, and tables do not share a topic. Method: a capture in a host, on a
 /// real server.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ProgressContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private LocalServer Server => fixture.Server;
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_pause_inside_a_snapshot_or_a_transaction_repeats_nothing()
     {
         const int Rows = 700;

@@ -5,7 +5,6 @@ using ActorOrchestrator.ChangeCapture.Tests.Support;
 namespace ActorOrchestrator.ChangeCapture.Tests.Running;
 
 /// <summary>Goal: what a database quotes of a reference is hidden. Method: a real server refuses a login.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class RedactionContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     [Theory]

@@ -80,7 +80,7 @@ public sealed class ReferenceTests
         using (IHost host = builder.Build())
         {
             await host.StartAsync();
-            await using var etcd = EtcdClient.Connect($"{host.Services.GetRequiredService<EtcdAddress>()}");
+            await using var etcd = TestClient.Connect($"{host.Services.GetRequiredService<EtcdAddress>()}");
             var feeds = new FeedClient(etcd);
             string file = Path.Combine(data.FullName, "member", "any");
 

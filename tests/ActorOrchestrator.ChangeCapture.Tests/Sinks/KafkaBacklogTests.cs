@@ -9,7 +9,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
 
 /// <summary>Goal: a feed sends a backlog once and in order, although its requests and transactions span batches.
 /// Method: a real server, and a broker that is slower than it.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class KafkaBacklogTests(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private const int Rows = 60_000;

@@ -7,6 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
 
 /// <summary>Goal: queued batches share requests, and that loses, repeats and reorders nothing. Method: batches are
 /// queued while the broker holds the first request.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class KafkaWindowTests
 {
     private const string Fence = "transactional.id: f";

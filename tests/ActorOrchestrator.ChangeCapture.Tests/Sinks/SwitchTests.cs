@@ -10,7 +10,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
 
 /// <summary>Goal: a feed notices when its keys or schemas are not those in its topics, and only then. Method: a real
 /// server, and a mock broker with records written by hand or by a feed with other settings.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>, IDisposable
 {
     private const string Bare = "key.converter.schemas.enable: false, value.converter.schemas.enable: false, ";
@@ -176,7 +176,6 @@ public sealed class SwitchTests(FeedServer fixture) : IClassFixture<FeedServer>,
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task Another_key_holds_a_new_feed_back_until_it_is_accepted_and_never_stops_it_later()
     {
         await Server.ExecuteAsync(

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: nothing overtakes a backlog. Method: a server at its defaults is written to between the pieces of a
 /// source, which is reopened at an earlier checkpoint as after a crash.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class BacklogContract(PlainServer fixture) : IClassFixture<PlainServer>
 {
     private const int Backlog = 60;
@@ -20,7 +20,6 @@ public sealed class BacklogContract(PlainServer fixture) : IClassFixture<PlainSe
     private LocalServer Server => fixture.Server;
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("a", "INT", "tables: [a.outbox]\nformat: outbox", false)]
     [InlineData("b", "CHAR(36)", "tables: [b.outbox]\nformat: outbox", true)]
     [InlineData("c", "BINARY(16)", Router, true)]

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a feed tells of snapshots, transactions and DDL what Debezium and TiCDC tell. Method: a web hook
 /// behind a capture in a host, on a real server.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DebeziumContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private const string Bare = "key.converter.schemas.enable: false, value.converter.schemas.enable: false";

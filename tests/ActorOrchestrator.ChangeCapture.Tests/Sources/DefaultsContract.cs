@@ -10,7 +10,6 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a server needs no change for a feed. Method: one whose log has no names and, on MySQL, no GTIDs.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class DefaultsContract(PlainServer fixture) : IClassFixture<PlainServer>
 {
     private LocalServer Server => fixture.Server;

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a feed loses nothing in a deployment, and stops before what it cannot decode. Method: a
 /// server without column names in its binlog.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DeploymentContract(PlainServer fixture) : IClassFixture<PlainServer>
 {
     private const string Gap = "AO-CAP-8119";

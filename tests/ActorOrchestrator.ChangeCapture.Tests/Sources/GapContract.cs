@@ -5,7 +5,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a feed never continues past a gap that its file does not accept. Method: each kind of gap on a
 /// server with its defaults, and random histories.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class GapContract(PlainServer fixture, ITestOutputHelper output) : IClassFixture<PlainServer>
 {
     private const string Key = "CONSTRAINT k FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE";

@@ -5,7 +5,6 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: the consumer gets exactly what happened to the tables. Method: a capture in a host, on a real server.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class LogContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private LocalServer Server => fixture.Server;

@@ -4,6 +4,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: renames need no help from the server. Method: the same tests without column names in the binlog, and
 /// with one more ALTER before each resume.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class RenameBehindAlterContract(FeedServer fixture) : RenameContract(fixture), IAsyncLifetime
 {
     public Task InitializeAsync() => Server.ExecuteAsync("SET GLOBAL binlog_row_metadata = DEFAULT");

@@ -4,7 +4,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: renames, copies and moved rows are answered as the servers really log them. Method: a capture in a
 /// host, on a real server.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private protected LocalServer Server => fixture.Server;
@@ -86,7 +86,6 @@ public class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("p1", true)]
     [InlineData("p2", false)]
     public async Task After_a_purged_binlog_nothing_is_sent_until_an_operator_has_checked_the_rules(

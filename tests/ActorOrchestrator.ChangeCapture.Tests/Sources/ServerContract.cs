@@ -3,7 +3,7 @@ using ActorOrchestrator.ChangeCapture.Tests.Support;
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: what happens to a whole server is told, and healed. Method: servers of its own.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ServerContract
 {
     private const string Table = "CREATE DATABASE d; CREATE TABLE d.t (id INT PRIMARY KEY); INSERT d.t VALUES (1)";
@@ -61,7 +61,7 @@ public sealed class ServerContract
 }
 
 /// <summary>Goal: a feed follows its source to a replica without a gap. Method: the source is killed.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class FailoverContract
 {
     [Fact]

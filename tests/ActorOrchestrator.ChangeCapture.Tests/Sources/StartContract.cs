@@ -5,7 +5,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a feed starts exactly where it is told to, or refuses and loses nothing. Method: a real server.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class StartContract(ServerFixture fixture) : IClassFixture<ServerFixture>
 {
     private LocalServer Server => fixture.Server;

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a feed logs in only to the server that it has pinned. Method: a real server that restarts with
 /// another certificate.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class TlsContract : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-tls-");

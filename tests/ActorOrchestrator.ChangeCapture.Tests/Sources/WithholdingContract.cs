@@ -6,7 +6,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a rule that withholds data does so, or stops the feed. Method: a capture in a host, on a real server,
 /// whose own answers judge the conditions.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WithholdingContract(FeedServer fixture) : IClassFixture<FeedServer>
 {
     private static readonly string[] Texts =

@@ -19,7 +19,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
     private FaultyCluster(ServerProcess server, TimeSpan ttl, TimeSpan stableAfter)
     {
         (_server, _ttl, _stableAfter) = (server, ttl, stableAfter);
-        _etcd = EtcdClient.Connect($"{server.Endpoint}");
+        _etcd = TestClient.Connect($"{server.Endpoint}");
         _lines = [.. Enumerable.Range(0, Size).Select(_ => new TcpProxy(server.ClientPort))];
         Ledger = new Ledger(_etcd);
         Array.ForEach([0, 1, 2], Start);

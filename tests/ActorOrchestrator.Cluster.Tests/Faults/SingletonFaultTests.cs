@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Cluster.Tests.Faults;
 /// </summary>
 [CollectionDefinition(nameof(SingletonFaultTests), DisableParallelization = true)]
 [Collection(nameof(SingletonFaultTests))]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class SingletonFaultTests(ITestOutputHelper log)
 {
     private readonly ConcurrentBag<(Fault Fault, Ledger.Tenure Next)> _takeovers = [];

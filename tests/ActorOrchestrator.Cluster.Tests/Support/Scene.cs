@@ -17,7 +17,7 @@ public abstract class Scene : IAsyncLifetime
     public virtual async Task InitializeAsync()
     {
         _server = await EmbeddedEtcd.StartAsync();
-        Etcd = EtcdClient.Connect(Endpoint);
+        Etcd = TestClient.Connect(Endpoint);
     }
 
     public virtual async Task DisposeAsync()

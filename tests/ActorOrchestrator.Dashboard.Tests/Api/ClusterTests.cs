@@ -156,7 +156,7 @@ public sealed class ClusterTests : IAsyncLifetime
             return EmbeddedEtcd.StartAsync(options);
         }));
         await using EmbeddedEtcd first = servers[0], second = servers[1];
-        await using var etcd = EtcdClient.Connect($"{urls[0]},{urls[1]}");
+        await using var etcd = TestClient.Connect($"{urls[0]},{urls[1]}");
         await using App app = await App.StartAsync((builder, _) => builder.Services.AddSingleton<IEtcdClient>(etcd)
             .AddActorOrchestratorDashboard(o => (o.Root, o.AllowCommands) = ("/shop/", true)));
         await app.UntilAsync(
@@ -171,7 +171,7 @@ public sealed class ClusterTests : IAsyncLifetime
         // To a dashboard that has only the leader's endpoint, the other member is as silent as a dead one.
         JsonNode members = (await app.GetAsync("store"))["members"]!;
         int leader = $"{members.Where("id", follower)["name"]}" is "e0" ? 0 : 1;
-        await using var partial = EtcdClient.Connect(urls[leader]);
+        await using var partial = TestClient.Connect(urls[leader]);
         await using App other = await App.StartAsync((builder, _) => builder.Services.AddSingleton<IEtcdClient>(partial)
             .AddActorOrchestratorDashboard(o => (o.Root, o.AllowCommands) = ("/shop/", true)));
         string silent = $"{members.Where("name", $"e{1 - leader}")["id"]}";

@@ -12,6 +12,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Hosting;
 /// Goal: a failed job, task or feed degrades every host of its cluster and is exported, without a dashboard or ao.
 /// Method: two plain hosts on an embedded etcd, at the defaults. This project references all three products.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WorkloadContractTests : IAsyncLifetime
 {
     private readonly List<IHost> _hosts = [];

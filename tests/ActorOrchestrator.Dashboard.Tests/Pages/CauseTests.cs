@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: an alert leads to its entity, whose page tells its state, its errors and their causes as they are.
 /// Method: real entities throw exceptions with inner exceptions.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class CauseTests(Ledger ledger, Browser browser) : IClassFixture<Ledger>, IClassFixture<Browser>
 {
     [Fact]
@@ -24,7 +25,6 @@ public sealed class CauseTests(Ledger ledger, Browser browser) : IClassFixture<L
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_failing_reminders_of_a_kind_are_retried()
     {
         await ledger.Accounts.CallAsync("bob", new Ledger.FailLater());
@@ -51,7 +51,6 @@ public sealed class CauseTests(Ledger ledger, Browser browser) : IClassFixture<L
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_failing_reminder_is_reported_again_by_the_next_owner_of_its_partition()
     {
         await ledger.Accounts.CallAsync("kim", new Ledger.FailLater());

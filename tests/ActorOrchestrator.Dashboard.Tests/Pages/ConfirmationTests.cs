@@ -6,6 +6,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: a confirmed command does what its preview showed, or asks again.
 /// Method: the cluster changes while the dialog is open.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ConfirmationTests(Ledger ledger, Browser browser) : IClassFixture<Ledger>, IClassFixture<Browser>
 {
     [Theory]
@@ -52,7 +53,6 @@ public sealed class ConfirmationTests(Ledger ledger, Browser browser) : IClassFi
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_deletion_of_an_entity_with_a_failing_command_is_refused_instead_of_happening_later()
     {
         await ledger.Accounts.EnqueueAsync("eve", new Ledger.Fail(IsPermanent: false), id: "stuck");
@@ -67,7 +67,6 @@ public sealed class ConfirmationTests(Ledger ledger, Browser browser) : IClassFi
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_refused_key_keeps_its_typed_value_and_a_dialog_ends_with_its_page()
     {
         await ledger.Store.Etcd.Kv.PutAsync("/app/taken", "1");

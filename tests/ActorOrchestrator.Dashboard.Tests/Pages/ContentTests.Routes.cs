@@ -6,7 +6,6 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 public sealed partial class ContentTests
 {
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
     public async Task Every_route_can_be_tried_and_a_command_is_a_preview_unless_that_is_turned_off()
     {
         Dictionary<string, string> values = new()

@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: each page says what the cluster does, and all of it can be reached without a mouse.
 /// Method: Chromium on a seeded cluster that no test here changes.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
     : IClassFixture<SeededCluster>, IClassFixture<Browser>
 {

@@ -11,6 +11,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: a filter and the pages of a list cover all of it, and a filter never empties the tables of an item.
 /// Method: there are more entities, messages, decisions and keys than one page has.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ListTests(Ledger ledger, Browser browser) : IClassFixture<Ledger>, IClassFixture<Browser>
 {
     [Fact]
@@ -136,7 +137,6 @@ public sealed class ListTests(Ledger ledger, Browser browser) : IClassFixture<Le
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task No_key_is_skipped_and_the_filter_reaches_those_of_later_pages()
     {
         await CommitAsync(Enumerable.Range(100, 205).Select(id => Op.Put($"/app/many/k{id}", "")));

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: every page can be read by everybody, in light and dark, from a phone to 4K.
 /// Method: axe audits each in Chromium. Pictures go to artifacts/pages; <c>AO_REWRITE=1</c> renews those of the docs.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
     : IClassFixture<LookTests.BusyCluster>, IClassFixture<Browser>
 {

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Method: the dashboard looks 40 times a second, so that its lists are full soon; leaders lose their leases, and the
 /// pages are visited in turn. <c>AO_SOAK_MINUTES=60</c> takes a real hour at the real pace instead.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOutputHelper output)
     : IClassFixture<SeededCluster>, IClassFixture<Browser>
 {

@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: an operation that does not get on can be cancelled from the page.
 /// Method: a source is transferred while its worker does not tick, so that its subtasks never say that they paused.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class OperationTests(SeededCluster cluster, Browser browser)
     : IClassFixture<SeededCluster>, IClassFixture<Browser>
 {

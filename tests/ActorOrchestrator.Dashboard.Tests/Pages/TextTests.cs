@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: what users have stored is text on every page, whatever it holds.
 /// Method: a member, a column, a default, keys and values are markup; no element may come of them.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
     : IClassFixture<TextTests.MarkupCluster>, IClassFixture<Browser>
 {
@@ -23,7 +24,6 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
     [InlineData("locks", "<img src=y>")]
     [InlineData("journal", Markup)]
     [InlineData("<img src=x>", "img")]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task Names_and_statements_are_text_and_do_not_widen_a_phone(string page, string text)
     {
         await using Tab tab = await browser.OpenAsync(cluster.App, page);

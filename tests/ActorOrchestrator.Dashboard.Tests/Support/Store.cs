@@ -9,7 +9,7 @@ internal sealed class Store : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-dashboard-");
     private EmbeddedEtcd? _server;
 
-    private Store() => Etcd = EtcdClient.Connect(Address);
+    private Store() => Etcd = TestClient.Connect(Address);
 
     public string Address { get; } = $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
 

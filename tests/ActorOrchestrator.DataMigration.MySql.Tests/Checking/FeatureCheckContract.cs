@@ -8,7 +8,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Checking;
 /// Method: a real target with minimal grants, behind a proxy that rewrites queries to take one feature away.
 /// </summary>
 [Collection(nameof(CheckedServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class FeatureCheckContract(CheckedServers servers) : IAsyncLifetime
 {
     private const string Privileges = "SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, INDEX, REFERENCES";

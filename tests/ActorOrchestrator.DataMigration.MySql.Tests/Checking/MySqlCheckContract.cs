@@ -12,7 +12,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Checking;
 /// Method: real servers with one fault at a time. Findings are written as E or W and the number of their code.
 /// </summary>
 [Collection(nameof(CheckedServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
 {
     private const string Table = "CREATE TABLE a_b.";

@@ -15,7 +15,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Connecting;
 /// Method: a real server with certificates of the test.
 /// </summary>
 [Collection(nameof(CheckedServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class ConnectionsContract(CheckedServers servers)
 {
     private const string Own = "ssl-cert: own.pem, ssl-key: own.key";

@@ -7,11 +7,10 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Differential;
 /// Method: seeded random tables, transactions and DDLs on real servers, which are also the judges.
 /// </summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DifferentialContract(SourceServers servers)
 {
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public Task A_random_history_ends_with_equal_rows_and_keys() =>
         Seeds.ForEachAsync(
             1,

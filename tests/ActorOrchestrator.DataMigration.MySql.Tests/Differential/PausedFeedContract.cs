@@ -15,7 +15,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Differential;
 /// Goal: a feed that is down follows all DDL that migration is tested with, without asking the server.
 /// Method: migration's generator and statements, on a server with its defaults, which is also the judge.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class PausedFeedContract(PlainServer fixture) : IClassFixture<PlainServer>
 {
     private LocalServer Server => fixture.Server;

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 /// Method: short histories on two shards, each with a source of its own. A # stands for the shard's number.
 /// </summary>
 [Collection(nameof(Mergers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class MergeContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, a INT); INSERT t VALUES (#, #)";
@@ -22,7 +22,6 @@ public sealed class MergeContract(SourceServers servers)
         "CREATE TABLE t (id INT PRIMARY KEY, a DATETIME(6)); INSERT t VALUES (#, '2020-01-01 00:00:00.12345#')";
 
     [Theory]
-    [Trait(Tier.Name, Tier.Extended)]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task A_shard_creates_fills_and_alters_a_table_after_the_other_has_done_so(string mode) =>
@@ -229,7 +228,6 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("pessimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
     [InlineData("optimistic", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)", "DATETIME(6) DEFAULT CURRENT_TIMESTAMP(6)")]
     [InlineData("pessimistic", "INT DEFAULT 5", "INT")]
@@ -433,7 +431,6 @@ public sealed class MergeContract(SourceServers servers)
         ByTenant);
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("", "ADD UNIQUE ua (a)", "ADD UNIQUE ub (a)")]
     [InlineData(", UNIQUE k (a)", "DROP KEY k; ALTER TABLE t ADD UNIQUE k9 (a)", "")]
     [InlineData(", UNIQUE k (a)", "ADD UNIQUE k9 (a); ALTER TABLE t DROP KEY k", "")]
@@ -495,7 +492,6 @@ public sealed class MergeContract(SourceServers servers)
         });
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData(0, "DROP KEY k")]
     [InlineData(1, "DROP KEY k")]
     [InlineData(1, "DROP KEY k, ADD KEY k (a)")]
@@ -510,7 +506,6 @@ public sealed class MergeContract(SourceServers servers)
         ByTenant);
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("pessimistic")]
     [InlineData("optimistic")]
     public Task A_table_that_keeps_former_rows_gets_the_unique_key_that_its_new_shard_has_added_alone(string mode) =>

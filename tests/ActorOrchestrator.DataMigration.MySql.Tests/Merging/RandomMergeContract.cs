@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Merging;
 /// Method: seeded random histories on real servers, which are also the judges.
 /// </summary>
 [Collection(nameof(Mergers))]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class RandomMergeContract(SourceServers servers, ITestOutputHelper output)
 {
     [Theory]

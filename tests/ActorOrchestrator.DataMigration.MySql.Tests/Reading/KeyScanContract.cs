@@ -28,7 +28,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Reading;
 /// </summary>
 [Collection(nameof(SourceServers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class KeyScanContract(SourceServers servers)
 {
     /// <summary>Ends a reader that goes in circles.</summary>

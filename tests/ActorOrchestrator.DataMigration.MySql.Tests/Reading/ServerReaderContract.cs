@@ -11,7 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Reading;
 /// Method: the target writes history and checkpoint; SQL fills the tables.
 /// </summary>
 [Collection(nameof(TargetServer))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ServerReaderContract(ServerFixture fixture) : TargetScene(fixture)
 {
     private TableName Table => new(Schema, "it's `t`");

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.SchemaChanges;
 /// Method: real servers. The statements of a test are one backlog, so no comparison comes between them.
 /// </summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class KeyMirrorContract(SourceServers servers)
 {
     private const string Cascade = "FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE";

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.SchemaChanges;
 /// Method: the real source and target on one server, with a new runner after each group of statements.
 /// </summary>
 [Collection(nameof(SchemaServer))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class LoggedChangeContract(ServerFixture fixture)
 {
     private const string Both = "SELECT * FROM up.t1 UNION ALL SELECT * FROM up.t2";

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.SchemaChanges;
 /// compared after each, and again for a table made from SHOW CREATE TABLE.
 /// </summary>
 [Collection(nameof(SchemaServer))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper output)
 {
     /// <summary>What is not carried over, as docs/migration/schema-changes.md says.</summary>

@@ -9,7 +9,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Servers;
 /// <summary>Goal: whatever keeps changes out of a log, the check of a task, a running task and a feed all say so, in
 /// the same words. Method: each fault on a real server.</summary>
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class BadServerContract(TargetServer target) : IClassFixture<TargetServer>
 {
     private const string Cascade = "CREATE TABLE c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES t (id) "

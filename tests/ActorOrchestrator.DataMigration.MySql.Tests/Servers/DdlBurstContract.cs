@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Servers;
 /// <summary><b>Goal</b>: a deploy that alters many tables costs few round trips, because all rows wait behind it.
 /// <b>Method</b>: proxies count the queries of a task and of a feed.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DdlBurstContract(SourceServers servers)
 {
     private const int Tables = 40;

@@ -6,7 +6,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Servers;
 /// <summary>Goal: a task and a feed continue only on a log that has what they have read. Method: real servers are
 /// restored and promoted, and then written to until their GTIDs have caught up.</summary>
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetServer>
 {
     private const string TaskCode = "AO-SRC-4611";
@@ -208,7 +207,6 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
     public async Task Through_restores_failovers_renames_and_kills_both_are_right_or_have_stopped() =>
         await Seeds.ForEachAsync(SeedCount, async seed =>
         {

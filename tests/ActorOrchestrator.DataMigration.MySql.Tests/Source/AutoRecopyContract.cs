@@ -8,7 +8,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// restore. <b>Method</b>: real servers, and statements whose rows the binlog lacks.</summary>
 [Collection(nameof(SourceServers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class AutoRecopyContract(SourceServers servers)
 {
     private const string AddId = "ALTER TABLE t ADD id INT AUTO_INCREMENT UNIQUE";

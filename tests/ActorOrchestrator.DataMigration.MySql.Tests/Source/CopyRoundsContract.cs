@@ -6,7 +6,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// real servers; a copy loses its files halfway, and the source changes on both sides of the last loaded key.</summary>
 [Collection(nameof(SourceServers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class CopyRoundsContract(SourceServers servers)
 {
     private const string Keyed = "CREATE TABLE t (id INT PRIMARY KEY, n INT, KEY (n))";

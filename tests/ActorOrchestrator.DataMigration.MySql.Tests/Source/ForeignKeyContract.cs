@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// Method: real servers; rows and keys of both sides are compared by plain queries.
 /// </summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ForeignKeyContract(SourceServers servers)
 {
     private const string Family = """

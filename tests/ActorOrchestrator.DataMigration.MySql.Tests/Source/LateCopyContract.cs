@@ -6,7 +6,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <b>Method</b>: real servers; a subtask that follows the log gets other rules, or an order.</summary>
 [Collection(nameof(SourceServers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class LateCopyContract(SourceServers servers)
 {
     private const string Keyed = "CREATE TABLE t (id INT PRIMARY KEY, n INT, KEY (n))";

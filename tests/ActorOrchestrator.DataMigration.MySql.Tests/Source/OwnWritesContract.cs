@@ -11,7 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// Method: real servers, and subtasks that no check has seen.
 /// </summary>
 [Collection(nameof(Verifiers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class OwnWritesContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (n INT); INSERT t VALUES (1)";

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// Method: real servers, one rule at a time.
 /// </summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class RulesContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT t VALUES (1, 1), (2, 2)";

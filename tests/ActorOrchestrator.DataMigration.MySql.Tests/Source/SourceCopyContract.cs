@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: the copy and the log behind it have each write once. <b>Method</b>: real servers; writers and
 /// DDLs run during the copy, and the worker's files are damaged.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceCopyContract(SourceServers servers)
 {
     private const string Reader = "SELECT, REPLICATION SLAVE, REPLICATION CLIENT";
@@ -126,7 +126,6 @@ public sealed class SourceCopyContract(SourceServers servers)
     [InlineData("0.rows", -1, "too short")]
     [InlineData("manifest", 45, "the manifest has a wrong checksum")]
     [InlineData("manifest", 14, "not in format 1")]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_damaged_copy_is_not_loaded(string file, int flipped, string words)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
@@ -162,7 +161,6 @@ public sealed class SourceCopyContract(SourceServers servers)
     [InlineData("0.rows")]
     [InlineData("manifest.new")]
     [InlineData("manifest")]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_copy_that_is_not_flushed_is_made_again(string failing)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, $"{Table}; ALTER TABLE t DROP PRIMARY KEY");

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: each trouble upstream has one message that says what to type. <b>Method</b>: it is caused on a
 /// real server, and repaired where it can be.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceErrorsContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY); INSERT INTO t VALUES (1)";

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: positions survive new files and servers. <b>Method</b>: the second server becomes a replica,
 /// and then the upstream.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceFailoverContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY); INSERT INTO t VALUES (-1)";

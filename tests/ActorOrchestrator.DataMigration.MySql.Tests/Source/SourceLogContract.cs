@@ -8,7 +8,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: each committed row of the log arrives once, and no other. <b>Method</b>: real servers; the
 /// target refuses a row that comes twice.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceLogContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, v LONGTEXT); INSERT INTO t VALUES (-1, 'a')";

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: memory does not grow with rows. <b>Method</b>: the live heap is sampled while they pass.
 /// AO_LONG=1 gives the full sizes; only there is a transaction larger than what the runner may hold.</summary>
 [Collection(nameof(HeapSamplers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper output)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, n INT, v VARCHAR(64))";

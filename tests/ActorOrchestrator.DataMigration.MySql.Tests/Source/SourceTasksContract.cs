@@ -7,7 +7,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: modes, meta, lists, routes and filters decide what is moved. <b>Method</b>: real servers; the
 /// target's rows are spelled out.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class SourceTasksContract(SourceServers servers)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT INTO t VALUES (1, 1)";

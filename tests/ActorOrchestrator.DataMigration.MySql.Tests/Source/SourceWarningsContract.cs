@@ -3,7 +3,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: a task that runs says so if its target will not equal its source. <b>Method</b>: real servers,
 /// and a new runner for each look at the status.</summary>
 [Collection(nameof(SourceServers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SourceWarningsContract(SourceServers servers)
 {
     private const string Tables = "CREATE TABLE t (id INT PRIMARY KEY); CREATE TABLE u LIKE t; INSERT u VALUES (1)";
@@ -37,7 +37,6 @@ public sealed class SourceWarningsContract(SourceServers servers)
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_cascade_that_was_added_without_logging_stops_the_task_until_it_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);

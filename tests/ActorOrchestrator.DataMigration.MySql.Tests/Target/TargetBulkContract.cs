@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Goal: the forms for many rows store what single statements do, and refuse what they refuse.
 /// Method: a real server that allows LOAD DATA LOCAL; a proxy shows which form it got, and whether that was the last.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class TargetBulkContract(TargetBulkContract.WithFiles fixture)
     : TargetScene(fixture), IClassFixture<TargetBulkContract.WithFiles>
 {

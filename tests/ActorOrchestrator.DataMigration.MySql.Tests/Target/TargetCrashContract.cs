@@ -10,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Method: a proxy cuts or holds the worker's connections at a chosen query; a successor compares with a model.
 /// </summary>
 [Collection(nameof(TargetServer))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fixture)
 {
     [Fact]

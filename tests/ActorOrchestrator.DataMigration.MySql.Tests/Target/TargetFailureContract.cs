@@ -7,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Goal: each everyday failure of a target has its message, and writing continues after the repair.
 /// Method: a server of its own with unfriendly defaults and a small tablespace, and an account with few privileges.
 /// </summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class TargetFailureContract(TargetFailureContract.Unfriendly fixture)
     : TargetScene(fixture), IClassFixture<TargetFailureContract.Unfriendly>
 {

@@ -8,7 +8,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Method: batches are written to a real server, which is then asked with SQL written by hand.
 /// </summary>
 [Collection(nameof(TargetServer))]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class TargetRowContract(ServerFixture fixture) : TargetScene(fixture)
 {
     private const string Pair = "id INT PRIMARY KEY, u INT UNIQUE";

@@ -10,7 +10,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// </summary>
 [Collection(nameof(Verifiers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class DamageContract(SourceServers servers)
 {
     private const int DamagesOfTable = 20;

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// Method: real servers; the objects are created, and then used.
 /// </summary>
 [Collection(nameof(Verifiers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ObjectsContract(SourceServers servers)
 {
     [Fact]

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// Method: accounts with few grants on a real server. @ stands for a database with the tables t and u.
 /// </summary>
 [Collection(nameof(Verifiers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ReadAccessContract(SourceServers servers)
 {
     private const string Schema = "CREATE TABLE t (id INT PRIMARY KEY, v INT); CREATE TABLE u LIKE t";

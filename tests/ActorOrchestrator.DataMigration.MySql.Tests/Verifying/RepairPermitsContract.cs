@@ -10,7 +10,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// </summary>
 [Collection(nameof(Verifiers))]
 [Trait(Tier.Name, Tier.Slow)]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class RepairPermitsContract(SourceServers servers)
 {
     private const string Missing = "AO-WRK-4237";
@@ -58,7 +57,6 @@ public sealed class RepairPermitsContract(SourceServers servers)
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
     public async Task A_missing_row_that_changes_all_the_time_is_restored()
     {
         await using Subtask subtask = await DamagedAsync(Table, "DELETE FROM t WHERE id = 1");

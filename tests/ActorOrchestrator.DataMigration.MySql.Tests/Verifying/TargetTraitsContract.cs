@@ -11,7 +11,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// Method: a real target behind a proxy that gives TiDB's answers to some queries. No TiDB runs here.
 /// </summary>
 [Collection(nameof(Verifiers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class TargetTraitsContract(SourceServers servers) : IAsyncLifetime
 {
     private const string Checked = "CREATE TABLE t (id INT PRIMARY KEY, CONSTRAINT positive CHECK (id > 0))";

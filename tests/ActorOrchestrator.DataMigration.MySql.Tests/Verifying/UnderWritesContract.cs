@@ -11,7 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// Method: real servers, a subtask that runs by itself, and four sessions that change rows at random.
 /// </summary>
 [Collection(nameof(Verifiers))]
-[Trait(Tier.Name, TestServers.ContractTier)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class UnderWritesContract(SourceServers servers)
 {
     private const string LargeEvent = "CREATE TABLE noise.large (n INT, b LONGBLOB);"
@@ -23,7 +23,6 @@ public sealed class UnderWritesContract(SourceServers servers)
         """;
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
     public async Task Four_writers_raise_no_false_alarm_in_20_runs()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
@@ -196,7 +195,6 @@ public sealed class UnderWritesContract(SourceServers servers)
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_validator_stops_at_a_changed_row_that_differs_and_only_warns_if_that_is_accepted()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);

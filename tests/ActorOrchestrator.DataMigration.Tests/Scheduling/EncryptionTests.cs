@@ -47,7 +47,7 @@ public sealed class EncryptionTests
     [InlineData("http://127.0.0.1:1,https://db2:2379", false)]
     public async Task The_secret_of_the_user_encrypts_only_for_a_store_on_this_machine(string endpoints, bool isUsed)
     {
-        await using var etcd = Etcd.EtcdClient.Connect(endpoints);
+        await using var etcd = TestClient.Connect(endpoints);
         var key = SecretKey.OfCluster(() => etcd);
         var server = new DatabaseServer("db") { Password = new("hunter2") };
 

@@ -9,7 +9,6 @@ namespace ActorOrchestrator.Deployment.Tests.Access;
 /// secret can then be replaced. Neither loses a row.
 /// Method: three members of the store and two nodes as processes, with a task and a feed on MariaDB under load.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
 public sealed class SecretUpgradeTests : IAsyncLifetime
 {
     private const int Rows = 40;

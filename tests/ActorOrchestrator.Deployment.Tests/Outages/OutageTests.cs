@@ -7,7 +7,6 @@ namespace ActorOrchestrator.Deployment.Tests.Outages;
 /// Goal: in each outage the page, the exit code, the health endpoint, the shipped rules and the log say the same.
 /// Method: one site of real processes goes through a table of outages; a real Prometheus scrapes it.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
 public sealed class OutageTests
 {
     private const string TaskWarns = "warning task orders";
@@ -102,7 +101,7 @@ public sealed class OutageTests
 
     private static async Task RepairAndAlterAsync(Site site)
     {
-        (int exit, string said) = await site.RunAsync("task", "resume", "orders", "--wait", "--timeout", "60s");
+        (int exit, string said) = await site.RunAsync("task", "resume", "orders", "--wait");
         Assert.True(exit is 1 && said.Contains("has failed again", StringComparison.Ordinal), said);
         (_, said) = await site.RunAsync("task", "show", "orders", "--tables", "--file");
         Assert.Contains("On east it has failed with AO-TGT-4710", said, StringComparison.Ordinal);
@@ -151,7 +150,7 @@ public sealed class OutageTests
                     return false;
                 }
 
-                (int exit, string said) = await site.RunAsync("status", "--alerts", "-o", "json");
+                (int exit, string said) = await site.RunAsync("status", "--alerts", "-o", "json", "--timeout=5s");
                 found += $"; ao status ends with {exit}: {said}";
                 return exit == outage.Exit && (JsonNode.Parse(said) is not JsonArray alerts
                     || Names(alerts).Equals(string.Join(", ", outage.Alerts), StringComparison.Ordinal));

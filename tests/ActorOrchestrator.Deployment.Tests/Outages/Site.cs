@@ -86,7 +86,7 @@ internal sealed class Site : IAsyncDisposable
     /// <summary>Runs a command that must succeed.</summary>
     public async Task DoAsync(params string[] words)
     {
-        (int exit, string output) = await RunAsync([.. words, "--timeout", "60s"]);
+        (int exit, string output) = await RunAsync(words);
         Assert.True(exit is 0, output);
     }
 
@@ -122,7 +122,7 @@ internal sealed class Site : IAsyncDisposable
 
     public async Task FillStoreAsync()
     {
-        await using var etcd = EtcdClient.Connect(Endpoints);
+        await using var etcd = TestClient.Connect(Endpoints);
         for (int i = 0; i < 26; i++)
         {
             await etcd.Kv.PutAsync($"/ballast/{i}", new string('x', 500_000));

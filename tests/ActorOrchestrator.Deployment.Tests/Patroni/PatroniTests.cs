@@ -16,7 +16,7 @@ public sealed class PatroniTests
     {
         await using ServerCluster etcd = await ServerCluster.StartAsync(
             ServerProcessOptions.ThreeEmbedded with { Election = TimeSpan.FromMilliseconds(500) });
-        await using var client = EtcdClient.Connect(string.Join(',', etcd.Address.Endpoints));
+        await using var client = TestClient.Connect(string.Join(',', etcd.Address.Endpoints));
 
         // Both have a user while authentication is off, which Patroni learns from the fields of an error.
         await using var one = new PatroniNode("one", etcd.Address, usesProxies: false);

@@ -21,7 +21,7 @@ internal sealed class ShopSite(PostgreSqlProcess postgres, DirectoryInfo folder)
 
     private string Etcd => $"http://127.0.0.1:{_ports[^1]}";
 
-    private EtcdClient Client => _client ??= EtcdClient.Connect(Etcd);
+    private EtcdClient Client => _client ??= TestClient.Connect(Etcd);
 
     public async Task StartEtcdAsync(string data)
     {
@@ -65,7 +65,7 @@ internal sealed class ShopSite(PostgreSqlProcess postgres, DirectoryInfo folder)
 
     public async Task AoAsync(params string[] words)
     {
-        await using var ao = ToolProcess.Start(ProgramOf("ao"), [.. words, "--endpoints", Etcd, "--timeout", "100s"]);
+        await using var ao = ToolProcess.Start(ProgramOf("ao"), [.. words, "--endpoints", Etcd]);
         await ao.EndAsync($"ao {words[0]} {words[1]}");
         Assert.True(ao.ExitCode is 0, $"{ao.Output}\n{Logs}");
     }

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Deployment.Tests.Shop;
 /// Goal: samples/Shop keeps its money, its read model and its erasures through kills, a rollback and a restore.
 /// Method: three processes on etcd and PostgreSQL, each replaced by a kill while customers buy.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class ShopTests
 {
     private const int VoucherCents = 100;

@@ -55,7 +55,7 @@ public sealed class UnitTests : IDisposable
         async Task<(int, string)> RunAsync(params string[] words)
         {
             ToolProcess ao = machines.Start(
-                "m1", [Site.Ao, .. words, "--timeout", "60s", "--secret-key-file", $"{_folder}/secret.key"],
+                "m1", [Site.Ao, .. words, "--secret-key-file", $"{_folder}/secret.key"],
                 DefaultsOf("m1"));
             await ao.EndAsync($"the end of ao {words[0]}");
             return (ao.ExitCode, ao.Output.Trim());

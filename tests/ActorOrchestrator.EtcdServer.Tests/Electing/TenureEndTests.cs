@@ -6,7 +6,7 @@ public sealed class TenureEndTests
     public async Task A_closed_session_is_the_reason_also_if_the_watch_of_its_key_is_faster()
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync();
-        await using var client = EtcdClient.Connect($"{etcd.Address}");
+        await using var client = TestClient.Connect($"{etcd.Address}");
         EtcdSession session = await client.Lease.OpenSessionAsync();
         Leadership leader = await client.Election.CampaignAsync("/e", session, Google.Protobuf.ByteString.Empty);
 

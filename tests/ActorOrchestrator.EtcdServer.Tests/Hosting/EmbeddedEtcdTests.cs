@@ -24,7 +24,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
         string address;
         await using (EmbeddedEtcd first = await EmbeddedEtcd.StartAsync(options))
         {
-            await using var outside = EtcdClient.Connect(first.Address!.ToString());
+            await using var outside = TestClient.Connect(first.Address!.ToString());
             await outside.Kv.PutAsync("a", "1");
             await using var inside = new EtcdClient(
                 new EtcdClientOptions { Endpoints = { first.Address.Endpoints[0] } }, first.OpenTransport());
@@ -34,7 +34,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
         }
 
         await using EmbeddedEtcd second = await EmbeddedEtcd.StartAsync(options);
-        await using var again = EtcdClient.Connect(second.Address!.ToString());
+        await using var again = TestClient.Connect(second.Address!.ToString());
         RangeResponse found = await again.Kv.GetAsync(KeyRange.Single("a"));
         Assert.Equal((1, member), (found.Kvs[0].Version, found.Header.MemberId));
         Member self = Assert.Single((await again.Cluster.MemberListAsync()).Members);
@@ -46,7 +46,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
     public async Task Large_ranges_that_share_a_connection_arrive_whole()
     {
         await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
-        await using var client = EtcdClient.Connect(server.Address!.ToString());
+        await using var client = TestClient.Connect(server.Address!.ToString());
         string[] values = [.. Enumerable.Range(0, 20).Select(i => new string((char)('a' + i), 1 + (i * i * 700)))];
         foreach (string value in values)
         {
@@ -99,8 +99,8 @@ public sealed class EmbeddedEtcdTests : IDisposable
     {
         await using EmbeddedEtcd one = await EmbeddedEtcd.StartAsync();
         await using EmbeddedEtcd other = await EmbeddedEtcd.StartAsync();
-        await using var ofOne = EtcdClient.Connect(one.Address!.ToString());
-        await using var ofOther = EtcdClient.Connect(other.Address!.ToString());
+        await using var ofOne = TestClient.Connect(one.Address!.ToString());
+        await using var ofOther = TestClient.Connect(other.Address!.ToString());
         await ofOne.Kv.PutAsync("a", "1");
 
         Assert.Null(await ofOther.Kv.GetAsync("a"));
@@ -176,7 +176,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
         Assert.Throws<InvalidOperationException>(() => host.Services.GetRequiredService<EtcdAddress>());
 
         await host.StartAsync();
-        await using (var client = EtcdClient.Connect(host.Services.GetRequiredService<EtcdAddress>().ToString()))
+        await using (var client = TestClient.Connect(host.Services.GetRequiredService<EtcdAddress>().ToString()))
         {
             Assert.Equal("hosted", (await client.Cluster.MemberListAsync()).Members[0].Name);
         }
@@ -216,7 +216,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
 
         public async Task StopAsync(CancellationToken cancellationToken)
         {
-            await using var client = EtcdClient.Connect(services.GetRequiredService<EtcdAddress>().ToString());
+            await using var client = TestClient.Connect(services.GetRequiredService<EtcdAddress>().ToString());
             for (; Written < 5; Written++)
             {
                 await client.Kv.PutAsync("last", "words", cancellationToken: cancellationToken);

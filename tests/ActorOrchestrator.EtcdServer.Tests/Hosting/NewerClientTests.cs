@@ -25,7 +25,7 @@ public sealed class NewerClientTests
     {
         await using EmbeddedEtcd server =
             await EmbeddedEtcd.StartAsync(new EtcdServerOptions { QuotaBackendBytes = quota, Memory = new(16L << 30) });
-        await using var client = EtcdClient.Connect($"{server.Address}");
+        await using var client = TestClient.Connect($"{server.Address}");
 
         StatusResponse status = await client.Maintenance.StatusAsync();
 
@@ -40,7 +40,7 @@ public sealed class NewerClientTests
     {
         await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(
             new EtcdServerOptions { ListenClientUrls = { [0] = SocketCluster.Plain } });
-        await using var client = EtcdClient.Connect($"{server.Address}");
+        await using var client = TestClient.Connect($"{server.Address}");
         await Txn.Of([.. Enumerable.Range(0, 100).Select(i => Op.Put($"/{i}", new string('x', 10_000)))])
             .CommitAsync(client.Kv);
         var all = new RangeRequest { Key = KeyRange.Prefix("/").Key, RangeEnd = KeyRange.Prefix("/").End };
@@ -59,7 +59,7 @@ public sealed class NewerClientTests
     public async Task A_slow_reader_of_a_range_gets_one_revision_and_holds_up_no_compaction(bool compacts)
     {
         await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());
-        await using var client = EtcdClient.Connect($"{server.Address}");
+        await using var client = TestClient.Connect($"{server.Address}");
         foreach (char name in "abcdefgh")
         {
             await client.Kv.PutAsync($"/{name}", new string('x', 700_000));

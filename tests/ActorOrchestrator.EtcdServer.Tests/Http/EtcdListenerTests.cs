@@ -57,7 +57,7 @@ public sealed class EtcdListenerTests
         Assert.Equal(3, server.Listener.Endpoints.Select(endpoint => endpoint.Port).Distinct().Count());
         foreach (EtcdEndpoint endpoint in server.Listener.Endpoints)
         {
-            await using var client = EtcdClient.Connect(endpoint.ToString());
+            await using var client = TestClient.Connect(endpoint.ToString());
             await client.Kv.PutAsync(new PutRequest());
         }
     }

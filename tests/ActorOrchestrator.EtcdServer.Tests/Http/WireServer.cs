@@ -43,7 +43,7 @@ internal sealed class WireServer : IAsyncDisposable
     }
 
     /// <summary>The real client.</summary>
-    public EtcdClient Connect() => EtcdClient.Connect(Url);
+    public EtcdClient Connect() => TestClient.Connect(Url);
 
     /// <summary>Makes a call of gRPC by hand.</summary>
     /// <param name="path">With its slash.</param>

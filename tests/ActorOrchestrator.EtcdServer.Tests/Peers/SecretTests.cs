@@ -49,7 +49,7 @@ public sealed class SecretTests : IAsyncLifetime
     {
         await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
         EtcdEndpoint endpoint = server.Address!.Endpoints[0];
-        await using var own = EtcdClient.Connect($"{endpoint}");
+        await using var own = TestClient.Connect($"{endpoint}");
 
         await own.Kv.PutAsync("balance", "500");
 

@@ -135,7 +135,7 @@ public sealed class BackupTests
         // Each client begins with a random endpoint.
         for (int i = 0; i < 10; i++)
         {
-            await using var client = EtcdClient.Connect(endpoints);
+            await using var client = TestClient.Connect(endpoints);
             Assert.NotEmpty(await client.Maintenance.SnapshotAsync().ToListAsync());
         }
     }

@@ -22,7 +22,7 @@ public sealed class FailoverTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task Each_member_may_go_and_come_back_under_load(bool isEmbedded)
     {
         using var unobserved = new UnobservedFailures();

@@ -43,7 +43,7 @@ public sealed class AdvisedLoginTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_members_of_the_demo_log_in_too()
     {
         using var ao = new AoShell();

@@ -109,5 +109,5 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
 
     private ToolProcess Start(params string[] words) => ToolProcess.Start(Ao, words, Environment);
 
-    private EtcdClient Client() => EtcdClient.Connect(one.Server.Endpoint.ToString());
+    private EtcdClient Client() => TestClient.Connect(one.Server.Endpoint.ToString());
 }

@@ -25,27 +25,27 @@ public sealed class ClusterTests : IDisposable
 
         JsonNode status = JsonNode.Parse(await RunAsync(server, "status", "-o", "json"))!;
         string resigned = await RunAsync(
-            server, "leader", "resign", "--yes", "--wait", "--timeout", "60s", "-o", "plain");
+            server, "leader", "resign", "--yes", "--wait", "-o", "plain");
         string second = await LeaderAsync(nodes);
 
         Assert.Equal(["a", "b", "c"], status.AsArray().Select(member => (string?)member!["member"]));
         Assert.StartsWith($"{first}\tresigned\t", resigned, StringComparison.Ordinal);
         Assert.NotEqual(first, second);
 
-        await using var etcd = EtcdClient.Connect($"{server.Endpoint}");
+        await using var etcd = TestClient.Connect($"{server.Endpoint}");
         AoNode leader = nodes.Single(node => node.Name.Equals(second, StringComparison.Ordinal));
         Assert.Equal(ExitCodes.Done, await leader.StopAsync());
         Assert.DoesNotContain(second, await AoNode.MembersAsync(etcd));
 
         AoNode[] left = [.. nodes.Except([leader])];
         Assert.NotEqual(second, await LeaderAsync(left));
-        await RunAsync(server, "member", "drain", left[0].Name, "--yes", "--timeout", "60s");
+        await RunAsync(server, "member", "drain", left[0].Name, "--yes");
         await left[0].Process.EndAsync("the end of a member that was drained");
         Assert.Equal(ExitCodes.Done, left[0].Process.ExitCode);
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_whole_cluster_survives_the_kill_of_its_leader_with_all_rows_and_checkpoints()
     {
         await using ToolProcess dev = Dev("--once --etcd embedded --etcd-members 3 --nodes 3 --rows 20 -o json");

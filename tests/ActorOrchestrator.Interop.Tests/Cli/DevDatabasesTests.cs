@@ -14,7 +14,7 @@ public sealed class DevDatabasesTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-");
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task Two_servers_are_merged_into_a_third_and_compared()
     {
         Databases.Require(ServerKind.MariaDb);

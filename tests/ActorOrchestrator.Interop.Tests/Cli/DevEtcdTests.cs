@@ -58,7 +58,7 @@ public sealed class DevEtcdTests : IDisposable
     public async Task One_of_three_members_can_be_killed_and_started_again_but_no_second_one()
     {
         await using DevEtcd three = await StartAsync(isReal: false, members: 3);
-        await using var etcd = EtcdClient.Connect($"{three.Address}");
+        await using var etcd = TestClient.Connect($"{three.Address}");
 
         three.Kill("e1");
         await RealTime.Expect(three.Members[0].Process.Ended, "the end of e1");

@@ -6,7 +6,7 @@ public sealed class DevHangUpTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-");
 
     [UnixFact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task Closing_the_terminal_of_the_demo_leaves_no_data_behind()
     {
         // Under nohup, the demo would inherit that the signal is ignored.

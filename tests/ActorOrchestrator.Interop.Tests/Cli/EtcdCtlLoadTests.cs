@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Interop.Tests.Cli;
 /// Method: <c>etcdctl check perf</c> writes for a minute. Whether that was fast enough says more about the machine than
 /// about the server, and is not asked here.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class EtcdCtlLoadTests
 {
     [Fact]

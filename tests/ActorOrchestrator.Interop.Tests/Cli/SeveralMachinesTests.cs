@@ -30,7 +30,7 @@ public sealed class SeveralMachinesTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_worker_returns_at_another_address()
     {
         await using ServerProcess server = await ServerProcess.StartAsync();
@@ -85,7 +85,7 @@ public sealed class SeveralMachinesTests
     {
         // A member's first answer may take longer than the default of 5 s on a busy machine.
         await using var ao =
-            ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{server.Endpoint}", "--timeout", "60s"]);
+            ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{server.Endpoint}"]);
         await ao.EndAsync($"the end of ao {string.Join(' ', words)}");
         return (ao.ExitCode, ao.Output);
     }

@@ -9,9 +9,11 @@ public class EtcdServers : IAsyncLifetime
     private readonly List<Running> _servers = [];
     private int _tests;
 
-    /// <summary>Whether a follower of three embedded members is tested too; by default only with AO_LONG=1.
-    /// </summary>
-    protected virtual bool HasThreeMembers => TestRun.IsLong;
+    /// <summary>Three embedded members, of which a follower is tested.</summary>
+    protected static ServerProcessOptions ThreeMembers => new() { Binary = EtcdBinary.Embedded, Members = 3 };
+
+    protected virtual IEnumerable<ServerProcessOptions> Clusters =>
+        EtcdBinary.All.Select(binary => new ServerProcessOptions { Binary = binary });
 
     /// <summary>Runs a test on one server after the other.</summary>
     public async Task RunAsync(Func<EtcdUnderTest, Task> test)
@@ -34,12 +36,7 @@ public class EtcdServers : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        ServerProcessOptions[] all =
-        [
-            .. EtcdBinary.All.Select(one => new ServerProcessOptions { Binary = one }),
-            .. HasThreeMembers ? [new() { Binary = EtcdBinary.Embedded, Members = 3 }] : (ServerProcessOptions[])[],
-        ];
-        foreach (ServerProcessOptions options in all)
+        foreach (ServerProcessOptions options in Clusters)
         {
             // At the default cost, hashing a password on a busy machine can outlast the deadline of the call.
             ServerCluster cluster = await ServerCluster.StartAsync(options with { Flags = ["--bcrypt-cost=4"] });
@@ -71,11 +68,11 @@ public class EtcdServers : IAsyncLifetime
 /// <summary>For contracts that restart the server: they always run on three members too.</summary>
 public sealed class RestartedServers : EtcdServers
 {
-    protected override bool HasThreeMembers => true;
+    protected override IEnumerable<ServerProcessOptions> Clusters => [.. base.Clusters, ThreeMembers];
 }
 
-/// <summary>For contracts that describe a cluster of one member.</summary>
-public sealed class SingleServers : EtcdServers
+/// <summary>For the other contracts on three members, which share one cluster.</summary>
+public sealed class FollowerServer : EtcdServers
 {
-    protected override bool HasThreeMembers => false;
+    protected override IEnumerable<ServerProcessOptions> Clusters => [ThreeMembers];
 }

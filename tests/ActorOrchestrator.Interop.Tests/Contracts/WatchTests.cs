@@ -9,7 +9,7 @@ public sealed class WatchTests(EtcdServers servers) : WatchContract, IClassFixtu
 }
 
 /// <summary>Runs the contract on real servers.</summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WatchHistoryTests(EtcdServers servers) : WatchHistoryContract, IClassFixture<EtcdServers>
 {
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);

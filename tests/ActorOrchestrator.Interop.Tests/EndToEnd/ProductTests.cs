@@ -28,7 +28,7 @@ public sealed class ProductTests : IAsyncLifetime
     [Fact]
     public async Task Jobs_resume_from_their_checkpoints_on_another_node()
     {
-        await using var etcd = EtcdClient.Connect($"{_etcd.Endpoint}");
+        await using var etcd = TestClient.Connect($"{_etcd.Endpoint}");
         var jobs = new JobClient(etcd, CounterJobs.Root);
         await using AoNode first = await StartNodeAsync("first", "jobs");
         await RealTime.Eventually(async () =>

@@ -27,7 +27,7 @@ public sealed class OwnerFaultTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_leader_that_stood_still_finds_another_one_and_works_on_as_a_member()
     {
         await using WorkCluster cluster = await WorkCluster.StartAsync("a", "b", "c");
@@ -49,7 +49,7 @@ public sealed class OwnerFaultTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_leader_that_is_stopped_hands_over_at_once()
     {
         await using WorkCluster cluster = await WorkCluster.StartAsync("a", "b", "c");

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Interop.Tests.Faults;
 /// proxy; the journal proves every write since the first revision.
 /// </summary>
 [Collection(Lanes.Work)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class StoreFaultTests
 {
     [Fact]

@@ -30,7 +30,7 @@ internal sealed class WorkCluster : IAsyncDisposable
     public static async Task<WorkCluster> StartAsync(ServerProcessOptions options, params string[] names)
     {
         ServerCluster store = await ServerCluster.StartAsync(options);
-        var etcd = EtcdClient.Connect($"{store.Address}");
+        var etcd = TestClient.Connect($"{store.Address}");
         var cluster = new WorkCluster(store, etcd, await WorkJournal.OpenAsync(etcd));
         await cluster.AddNodesAsync(store.Address, names);
         return cluster;

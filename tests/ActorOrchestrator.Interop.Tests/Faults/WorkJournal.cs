@@ -74,6 +74,9 @@ internal sealed class WorkJournal : IAsyncDisposable
     /// <returns>The revision up to which it has read.</returns>
     public async Task<long> ReadAllAsync()
     {
+        // The client may still be connected to a member that the test has just killed, and does not repeat a put whose
+        // outcome is unknown. It does repeat a read, until a member with a leader answers.
+        await _etcd.Kv.GetAsync(End);
         long last = (await _etcd.Kv.PutAsync(End, "")).Header.Revision;
         await UntilAsync(() => _ended >= last, "the end of the history");
         return last;

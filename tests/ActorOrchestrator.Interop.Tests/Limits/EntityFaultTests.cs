@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// has each of the seven kinds of faults once, or as many faults as <c>AO_FAULTS</c> says.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class EntityFaultTests
 {
     [UnixFact]

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// Method: a real process; all of them are there at once.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class ManyClientsTests
 {
     private const int Connections = 1_000;

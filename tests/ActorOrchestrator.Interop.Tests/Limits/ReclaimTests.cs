@@ -15,12 +15,12 @@ public sealed class ReclaimTests
     {
         await using ServerProcess server =
             await ServerProcess.StartAsync(new() { Flags = ["--quota-backend-bytes=4000000"] });
-        await using var etcd = EtcdClient.Connect($"{server.Endpoint}");
+        await using var etcd = TestClient.Connect($"{server.Endpoint}");
         EtcdException full = await Assert.ThrowsAsync<EtcdException>(() => OverwriteAsync(etcd, times: 10_000));
         Assert.Equal(EtcdErrorTexts.NoSpace.Code, full.Code);
 
         await using var ao = ToolProcess.Start(
-            AoNode.Ao, ["store", "reclaim", "--yes", "--timeout", "90s", "--endpoints", $"{server.Endpoint}"]);
+            AoNode.Ao, ["store", "reclaim", "--yes", "--endpoints", $"{server.Endpoint}"]);
         await ao.EndAsync("the end of ao store reclaim");
 
         Assert.True(ao.ExitCode == 0, ao.Output);
@@ -32,7 +32,7 @@ public sealed class ReclaimTests
     [Theory]
     [InlineData("DOTNET_gcConcurrent=0")]
     [InlineData("DOTNET_gcServer=1")]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_folder_of_history_opens_and_takes_writes_under_the_heap_limit_at_which_it_was_written(
         string collector)
     {
@@ -42,7 +42,7 @@ public sealed class ReclaimTests
             Binary = EtcdBinary.Embedded,
             Flags = ["--auto-compaction-retention=0", "--unsafe-no-fsync"],
         });
-        await using var etcd = EtcdClient.Connect($"{server.Endpoint}");
+        await using var etcd = TestClient.Connect($"{server.Endpoint}");
         await OverwriteAsync(etcd, times: 750);
         await server.KillAsync();
 
@@ -55,7 +55,7 @@ public sealed class ReclaimTests
         await RealTime.UntilAsync(
             () => limited.HasExited || limited.Output.Contains("is ready", StringComparison.Ordinal));
         Assert.False(limited.HasExited, limited.Output);
-        await using var again = EtcdClient.Connect($"{server.Endpoint}");
+        await using var again = TestClient.Connect($"{server.Endpoint}");
         Exception? failure = await Record.ExceptionAsync(() => OverwriteAsync(again, times: 1_000));
 
         Assert.True(failure is null, $"{failure}\n{limited.Output}");

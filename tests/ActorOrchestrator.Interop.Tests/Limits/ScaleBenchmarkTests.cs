@@ -2,7 +2,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 
 /// <summary>Goal: <c>bench jobs scale</c> keeps working. Method: its short form, whose ratios are not judged.</summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ScaleBenchmarkTests
 {
     [UnixFact]

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// Method: the short form of <c>bench soak</c>, which judges no timings.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class SoakTests
 {
     [UnixFact]

@@ -126,5 +126,5 @@ public sealed class MemberFaultTests(ITestOutputHelper log) : IAsyncLifetime
         (await etcd.Kv.GetAsync(Probe, new CallOptions { Deadline = RealTime.Patience }))?.Value.ToText();
 
     private static EtcdClient Connect(params ServerProcess[] members) =>
-        EtcdClient.Connect(string.Join(',', members.Select(member => member.Endpoint)));
+        TestClient.Connect(string.Join(',', members.Select(member => member.Endpoint)));
 }

@@ -21,7 +21,7 @@ public sealed class PeerTlsTests : IDisposable
             ServerProcessOptions.ThreeEmbedded with { PeerTls = true, Flags = Flags(files, "member") });
         ServerProcess leader = await cluster.LeaderAsync();
         ServerProcess follower = cluster.Members.Remove(leader)[0];
-        await using var etcd = EtcdClient.Connect($"{leader.Endpoint}");
+        await using var etcd = TestClient.Connect($"{leader.Endpoint}");
         var patient = new CallOptions { Deadline = RealTime.Patience };
 
         follower.Flags = Flags(files, "stranger");
@@ -33,7 +33,7 @@ public sealed class PeerTlsTests : IDisposable
 
         follower.Flags = Flags(files, "member");
         await follower.RestartAsync();
-        await using var back = EtcdClient.Connect($"{follower.Endpoint}");
+        await using var back = TestClient.Connect($"{follower.Endpoint}");
         Assert.Equal("1", (await back.Kv.GetAsync("/secret", patient))?.Value.ToText());
         await cluster.AssertEqualAsync();
     }

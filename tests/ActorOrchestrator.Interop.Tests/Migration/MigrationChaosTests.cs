@@ -15,7 +15,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration;
 /// sources write; then every row is compared. <c>AO_CHAOS=120</c> kills for two minutes.
 /// </summary>
 [Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
 {
     private const int Masters = 3;
@@ -42,7 +42,7 @@ public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
     private async Task KillProcessesAsync(EtcdBinary binary)
     {
         await using ServerProcess etcd = await ServerProcess.StartAsync(new() { Binary = binary });
-        await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
+        await using var client = TestClient.Connect($"{etcd.Endpoint}");
         var nodes = new Dictionary<string, AoNode>(StringComparer.Ordinal);
         try
         {

@@ -4,7 +4,7 @@ namespace ActorOrchestrator.Interop.Tests.Node;
 /// Goal: a client that is neither ours nor etcd's works with the embedded server as with etcd (B8).
 /// Method: a program on Node.js, with the npm package etcd3, writes what it sees; both servers make it write the same.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class NodeClientTests
 {
     private static readonly string Sources = Path.Combine(AppContext.BaseDirectory, "Node");

@@ -20,7 +20,7 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
     {
         await using var proxy = new TcpProxy(one.Server.ClientPort);
         await using EtcdClient client = Connect(proxy.Endpoint);
-        await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
+        await using var direct = TestClient.Connect($"{one.Server.Endpoint}");
         await client.Kv.GetAsync("/once", options: new() { Deadline = RealTime.Patience });
         await using IEtcdWatcher written = direct.Watch.Open(new WatchSpec(KeyRange.Single("/once")));
         await written.Created;
@@ -115,7 +115,7 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
         WriteResult put = await host.Services.GetRequiredService<IOrchestrator>().PutAsync(notes, "tea", "green");
 
         Assert.IsType<WriteResult.Done>(put);
-        await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
+        await using var direct = TestClient.Connect($"{one.Server.Endpoint}");
         Assert.Equal("green", (await direct.Kv.GetAsync($"{prefix}tea"))!.Value.ToStringUtf8());
         Assert.Contains("Txn", seen.Methods);
         await host.StopAsync();

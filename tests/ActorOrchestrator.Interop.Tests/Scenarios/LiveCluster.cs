@@ -13,7 +13,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     private readonly HashSet<FenceToken> _taken = [];
 
     private LiveCluster(ServerProcess server, Action<OrchestratorOptions> configure) =>
-        (_server, _configure, Etcd) = (server, configure, EtcdClient.Connect($"{server.Endpoint}"));
+        (_server, _configure, Etcd) = (server, configure, TestClient.Connect($"{server.Endpoint}"));
 
     public IEtcdClient Etcd { get; }
 

@@ -39,7 +39,7 @@ public sealed class SurroundingsTests
     public async Task A_group_that_etcd_does_not_permit_is_rejected_and_the_others_are_written()
     {
         await using ServerProcess server = await ServerProcess.StartAsync();
-        await using var root = EtcdClient.Connect($"{server.Endpoint}");
+        await using var root = TestClient.Connect($"{server.Endpoint}");
         await RestrictAsync(root.Auth);
         LiveMember member = await LiveMember.StartAsync("clerk", o =>
         {

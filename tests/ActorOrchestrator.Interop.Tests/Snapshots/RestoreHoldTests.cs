@@ -57,7 +57,7 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         // A restart of etcd is no restore. The next node then writes with an epoch that the backup has not reached.
         await _node.StopAsync();
         await _etcd.RestartAsync();
-        await using (var client = EtcdClient.Connect($"{_etcd.Endpoint}"))
+        await using (var client = TestClient.Connect($"{_etcd.Endpoint}"))
         {
             await Task.WhenAll(Enumerable.Range(0, 500).Select(i => client.Kv.PutAsync("/other", $"{i}").AsTask()));
         }

@@ -13,7 +13,7 @@ public sealed class RestoredLoginTests
         await using ServerProcess etcd = await ServerProcess.StartAsync(new() { Flags = ["--bcrypt-cost=4"] });
         var ctl = new EtcdCtl(etcd);
         string backup = Path.Combine(etcd.Folder, "backup.snap");
-        await using (var anonymous = EtcdClient.Connect($"{etcd.Endpoint}"))
+        await using (var anonymous = TestClient.Connect($"{etcd.Endpoint}"))
         {
             await Task.WhenAll(Enumerable.Range(0, 500).Select(i => anonymous.Kv.PutAsync("/old", $"{i}").AsTask()));
         }
@@ -22,7 +22,7 @@ public sealed class RestoredLoginTests
         await ctl.RunAsync("user", "grant-role", "root", "root");
         await ctl.RunAsync("auth", "enable");
         string login = $"Endpoints={etcd.Endpoint};User=root;Password=secret";
-        await using EtcdClient writer = EtcdClient.Connect(login), watching = EtcdClient.Connect(login);
+        await using EtcdClient writer = TestClient.Connect(login), watching = TestClient.Connect(login);
         long revision = (await writer.Kv.PutAsync("/before", "1")).Header.Revision;
         await watching.Kv.GetAsync("/before");
         await ctl.RunAsync("--user=root:secret", "snapshot", "save", backup);

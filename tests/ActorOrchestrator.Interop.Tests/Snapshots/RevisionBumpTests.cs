@@ -42,7 +42,7 @@ public sealed class RevisionBumpTests : IDisposable
     private async Task CreateAsync(string key)
     {
         await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(new() { DataDir = _ao.In("old") });
-        await using var client = EtcdClient.Connect($"{server.Address}");
+        await using var client = TestClient.Connect($"{server.Address}");
         await client.Kv.PutAsync(key, "1");
     }
 

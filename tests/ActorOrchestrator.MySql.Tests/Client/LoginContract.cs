@@ -6,7 +6,6 @@ using ActorOrchestrator.MySql.Wire;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: every login works, and only with the right secrets. Method: one user for each method.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class LoginContract(BinlogServer fixture) : BinlogRig(fixture)
 {
     private const string Password = "pä55 word that is longer than the salt";

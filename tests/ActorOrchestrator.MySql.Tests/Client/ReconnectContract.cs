@@ -5,7 +5,6 @@ using ActorOrchestrator.MySql.Tests.Support;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: each row arrives once. Method: cut, freeze and restart what the client is connected to.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class ReconnectContract(BinlogServer fixture) : BinlogRig(fixture)
 {
     [Theory]

@@ -5,7 +5,6 @@ using ActorOrchestrator.MySql.Tests.Support;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: what prevents reading has a kind and a remedy. Method: bring a server into that state.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class RefusalsContract(BinlogServer fixture) : BinlogRig(fixture)
 {
     [Fact]

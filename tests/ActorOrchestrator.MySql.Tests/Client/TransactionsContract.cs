@@ -5,7 +5,6 @@ using ActorOrchestrator.MySql.Tests.Support;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: both flavors tell the same story. Method: run SQL, and read what it logged.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class TransactionsContract(BinlogServer fixture) : BinlogRig(fixture)
 {
     [Theory]

@@ -7,7 +7,6 @@ using Xunit.Abstractions;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: a large transaction streams. Method: read one, a million rows with AO_LONG; print the rate.</summary>
-[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class VolumeContract(BinlogServer fixture, ITestOutputHelper output) : BinlogRig(fixture)
 {
     [Theory]

@@ -36,7 +36,7 @@ public sealed class ChaosTests
     [InlineData(nameof(Law.NothingSilent), "L10")]
     [InlineData(nameof(Law.Contained), "L11")]
     [InlineData(nameof(Law.EndsFirst), "L12")]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public void A_tree_that_breaks_a_law_is_noticed(string law, string told, int firstSeed = 1)
     {
         string?[] all = [.. Enumerable.Range(firstSeed, SeedsToNotice)

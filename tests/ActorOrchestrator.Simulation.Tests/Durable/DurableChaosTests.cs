@@ -4,6 +4,7 @@ namespace ActorOrchestrator.Simulation.Tests.Durable;
 /// Goal: no fault makes a durable command or a reminder change a stored state twice, not at all, or out of order.
 /// Method: each seed is a cluster, a plan of faults and an order of events, in virtual time.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class DurableChaosTests
 {
     [Fact]
@@ -25,7 +26,6 @@ public sealed class DurableChaosTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public void An_inbox_follows_its_sequential_model_through_outages_retries_and_cancellations()
     {
         int applied = 0;

@@ -4,6 +4,7 @@ namespace ActorOrchestrator.Simulation.Tests.Jobs;
 /// Goal: no fault makes jobs, the singleton or their messages break a law, and all run again when faults end.
 /// Method: each seed is a cluster, a plan of faults and an order of things, in virtual time.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class JobChaosTests
 {
     // 124: a process woke from a freeze with the answer to a claim, and started the job.

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Simulation.Tests.Jobs;
 public sealed class JobCodeFaultTests
 {
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public void Every_accepted_message_is_handled_once_or_reported_and_every_handler_is_left()
     {
         int inherited = 0;

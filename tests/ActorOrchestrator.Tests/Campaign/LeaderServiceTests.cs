@@ -91,7 +91,7 @@ public sealed class LeaderServiceTests
             }
 
             await Task.Delay(Timeout.InfiniteTimeSpan, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await using var client = EtcdClient.Connect(etcd);
+            await using var client = TestClient.Connect(etcd);
             bool led = true;
             for (int look = 0; look < Looks; look++)
             {

@@ -63,7 +63,7 @@ public sealed class HoconFileTests : IDisposable
     [InlineData("other.k{0} = {0}\n")]
     [InlineData("actororchestrator.bank.k{0} = {0}\n")]
     [InlineData("other.k{0} = ${{other.a}}\n")]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_long_file_is_read_at_once(string line)
     {
         const int Keys = 100_000;

@@ -71,7 +71,7 @@ public sealed class EntityActorTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Alone)]
     public async Task A_takeover_with_100_000_activations_starves_neither_the_session_nor_another_kind()
     {
         await using JobService service = await JobService.StartAsync(o => o.AddEntityClient<Balance>("accounts"));

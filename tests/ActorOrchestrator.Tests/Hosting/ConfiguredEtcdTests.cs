@@ -113,7 +113,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         await PutAndRunAsync(fourth, "one");
         await fourth.StopAsync();
         await RealTime.Expect(third.Services.GetRequiredService<EmbeddedEtcd>().Ready, "the third member");
-        await using var client = EtcdClient.Connect($"{third.Services.GetRequiredService<EtcdAddress>()}");
+        await using var client = TestClient.Connect($"{third.Services.GetRequiredService<EtcdAddress>()}");
 
         Task slow = third.StopAsync();
         await RealTime.UntilAsync(() => _started.ContainsKey("c has drained"));
@@ -155,7 +155,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
 
         await RealTime.UntilAsync(async () => await MemberHealthAsync(first) is "Healthy ");
         Assert.StartsWith("Unhealthy AO-SRV-7214", await MemberHealthAsync(third), StringComparison.Ordinal);
-        await using var etcd = EtcdClient.Connect(connection);
+        await using var etcd = TestClient.Connect(connection);
         var status = new StoreStatusClient(etcd, KeyPrefix.Of("/shop/"), RealTime.Clock) { ReservedPath = "r" };
         await RealTime.Eventually(async () =>
         {

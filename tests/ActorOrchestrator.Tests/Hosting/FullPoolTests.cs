@@ -22,7 +22,7 @@ public sealed class FullPoolTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Alone)]
     public async Task A_leader_with_a_full_pool_keeps_its_session_with_TLS_and_a_login_when_a_member_is_lost()
     {
         await using ServerCluster cluster =
@@ -30,7 +30,7 @@ public sealed class FullPoolTests
         string endpoints = string.Join(',', cluster.Members.Select(member => member.Endpoint));
         string connection = $"Endpoints={endpoints};CaFile={cluster.Members[0].Tls!.CaFile}";
         ServerProcess follower;
-        await using (var admin = EtcdClient.Connect(connection))
+        await using (var admin = TestClient.Connect(connection))
         {
             var atFirst = new CallOptions { Endpoint = cluster.Members[0].Endpoint };
             StatusResponse first = await admin.Maintenance.StatusAsync(atFirst);
@@ -50,12 +50,12 @@ public sealed class FullPoolTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Alone)]
     public async Task A_leader_with_a_full_pool_keeps_its_session_and_learns_when_it_is_cut_off()
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());
         await using var proxy = new TcpProxy(new Uri($"{etcd.Address}").Port);
-        await using var client = EtcdClient.Connect($"{etcd.Address}");
+        await using var client = TestClient.Connect($"{etcd.Address}");
         await using ToolProcess leader = Program.Start(nameof(StarvedLeader), $"https://127.0.0.1:{proxy.Port}");
         await leader.LineAsync(line => line is "full", "its tenure");
         long[] before = await LeasesAsync();

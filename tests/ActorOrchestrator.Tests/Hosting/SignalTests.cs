@@ -40,7 +40,7 @@ public sealed class SignalTests
         shop.Signal(Signals.Terminate);
         await shop.EndAsync("its end");
 
-        await using var client = EtcdClient.Connect(etcd);
+        await using var client = TestClient.Connect(etcd);
         KeyValue? position = await client.Kv.GetAsync($"/{way}/job/position");
         await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         string written = answer.IsCompletedSuccessfully ? await answer : "no answer";

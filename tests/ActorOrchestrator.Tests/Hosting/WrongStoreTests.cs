@@ -155,7 +155,7 @@ public sealed class WrongStoreTests : IDisposable
         {
             await idle.StartAsync();
             await idle.Services.GetRequiredService<IEntities<long>>().CallAsync<long>("ann", new Deposit(0));
-            await using var client = EtcdClient.Connect($"{idle.Services.GetRequiredService<EtcdAddress>()}");
+            await using var client = TestClient.Connect($"{idle.Services.GetRequiredService<EtcdAddress>()}");
             await client.Kv.PutAsync("/other/key", "value");
             foreach (string folder in (string[])["state", "reply", "recent"])
             {
@@ -291,7 +291,7 @@ public sealed class WrongStoreTests : IDisposable
 
     private static async Task<long> RevisionOfAsync(EmbeddedEtcd etcd)
     {
-        await using var client = EtcdClient.Connect($"{etcd.Address}");
+        await using var client = TestClient.Connect($"{etcd.Address}");
         return (await client.Maintenance.StatusAsync()).Header.Revision;
     }
 
@@ -299,7 +299,7 @@ public sealed class WrongStoreTests : IDisposable
     {
         if (isWanted)
         {
-            await using var client = EtcdClient.Connect($"{etcd.Address}");
+            await using var client = TestClient.Connect($"{etcd.Address}");
             await client.Kv.CompactAsync(new CompactionRequest { Revision = await RevisionOfAsync(etcd) });
         }
     }

@@ -15,8 +15,8 @@ public sealed class RecommendedEtcdSpaceTests
     public async Task Senders_and_alerts_see_the_size_and_the_alarm()
     {
         await using EtcdDeployment etcd = await EtcdDeployment.StartRecommendedAsync();
-        await using var app = EtcdClient.Connect(etcd.ConnectionString);
-        await using var root = EtcdClient.Connect(
+        await using var app = TestClient.Connect(etcd.ConnectionString);
+        await using var root = TestClient.Connect(
             etcd.ConnectionString.Replace("User=app", "User=root", StringComparison.Ordinal));
         var alarm = new AlarmRequest { Action = AlarmRequest.Types.AlarmAction.Activate, Alarm = AlarmType.Nospace };
         var patient = new CallOptions { Deadline = RealTime.Patience };

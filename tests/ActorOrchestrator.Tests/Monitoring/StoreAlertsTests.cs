@@ -99,7 +99,7 @@ public sealed class StoreAlertsTests
             var options = new EtcdServerOptions { Tls = new(files.ServerCertificate, files.ServerKey, files.CaFile) };
             options.ListenClientUrls[0] = new EtcdEndpoint("127.0.0.1", 0, Tls: true);
             await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(options);
-            await using var etcd = EtcdClient.Connect($"Endpoints={server.Address};CaFile={files.CaFile};"
+            await using var etcd = TestClient.Connect($"Endpoints={server.Address};CaFile={files.CaFile};"
                 + $"CertificateFile={files.ClientCertificate};KeyFile={files.ClientKey}");
             DateTimeOffset now = RealTime.Clock.GetUtcNow();
             ImmutableArray<Alert> AlertsOf(StoreInfo store, int days) =>

@@ -3,40 +3,36 @@ using ActorOrchestrator.TestRunner;
 
 namespace ActorOrchestrator.TestSupport.Tests.Runner;
 
-/// <summary>Goal: one project that waits runs beside one that computes, and each runs once.</summary>
+/// <summary>Goal: each job runs once, and only the background runs beside a job that needs the machine.</summary>
 public sealed class LanesTests
 {
     private static readonly Job[] Jobs =
     [
-        .. "c1 c2 c3 w1 w2".Split(' ')
-            .Select(name => new Job(new TestProject(name, [], MostlyWaits: name[0] is 'w'), Filter: null)),
+        .. JobsIn(Lane.Alone, "a1", "a2"),
+        .. JobsIn(Lane.Shared, "s1", "s2", "s3"),
+        .. JobsIn(Lane.Background, "b1", "b2", "b3"),
     ];
 
     private readonly Channel<string> _started = Channel.CreateUnbounded<string>();
     private readonly Dictionary<string, TaskCompletionSource> _ends =
         Jobs.ToDictionary(job => job.Project.Name, _ => new TaskCompletionSource());
 
+    private readonly HashSet<string> _running = [];
+
     [Fact]
-    public async Task A_lane_keeps_to_its_kind_until_that_has_run_out()
+    public async Task Two_shared_jobs_run_at_a_time_and_then_each_job_that_runs_alone_beside_the_background()
     {
         Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, RunAsync, CancellationToken.None);
 
-        Assert.Equal(("w1", "c1"), (await NextAsync(), await NextAsync()));
-        Assert.Equal(("w2", "c2", "c3"), (await AfterAsync("w1"), await AfterAsync("w2"), await AfterAsync("c1")));
-        _ends["c2"].SetResult();
-        _ends["c3"].SetResult();
-        Assert.Equal(["c1", "c2", "c3", "w1", "w2"], (await all).Select(result => result.Project).Order());
-    }
-
-    [Fact]
-    public async Task A_serial_run_starts_a_project_only_when_the_one_before_has_ended()
-    {
-        Task<ImmutableArray<ProjectResult>> all =
-            Lanes.RunAsync(Jobs, RunAsync, CancellationToken.None, isSerial: true);
-
-        Assert.Equal(("w1", "w2", "c1"), (await NextAsync(), await AfterAsync("w1"), await AfterAsync("w2")));
-        Assert.All(_ends.Values, end => end.TrySetResult());
-        Assert.Equal(["w1", "w2", "c1", "c2", "c3"], (await all).Select(result => result.Project));
+        Assert.Equal(("s1", "s1 s2", "b1 s1 s2"), (await NextAsync(), await NextAsync(), await NextAsync()));
+        Assert.Equal("b1 s2 s3", await AfterAsync("s1"));
+        Assert.Equal("a1 b1", await AfterAsync("s2", "s3"));
+        Assert.Equal("a1 b2", await AfterAsync("b1"));
+        Assert.Equal("a2 b2", await AfterAsync("a1"));
+        Assert.Equal("b2 b3", await AfterAsync("a2"));
+        _ends["b2"].SetResult();
+        _ends["b3"].SetResult();
+        Assert.Equal(_ends.Keys.Order(), (await all).Select(result => result.Project).Order());
     }
 
     [Fact]
@@ -48,21 +44,36 @@ public sealed class LanesTests
         await stop.CancelAsync();
         Assert.All(_ends.Values, end => end.SetResult());
 
-        Assert.Equal(["w1", "c1"], (await all).Select(result => result.Project));
+        Assert.Equal(["b1", "s1", "s2"], (await all).Select(result => result.Project).Order());
     }
 
-    private Task<string> NextAsync() => RealTime.Expect(_started.Reader.ReadAsync().AsTask(), "the next project");
+    private static IEnumerable<Job> JobsIn(Lane lane, params string[] names) =>
+        names.Select(name => new Job(new TestProject(name, []), lane, Filter: ""));
 
-    private Task<string> AfterAsync(string ended)
+    /// <summary>The jobs that were running when the next one had started.</summary>
+    private Task<string> NextAsync() => RealTime.Expect(_started.Reader.ReadAsync().AsTask(), "the next job");
+
+    private Task<string> AfterAsync(params string[] ended)
     {
-        _ends[ended].SetResult();
+        Assert.All(ended, name => _ends[name].SetResult());
         return NextAsync();
     }
 
     private async Task<ProjectResult> RunAsync(Job job)
     {
-        await _started.Writer.WriteAsync(job.Project.Name);
-        await _ends[job.Project.Name].Task;
-        return new ProjectResult(job.Project.Name, 0, TimeSpan.Zero, []);
+        string name = job.Project.Name;
+        lock (_running)
+        {
+            _running.Add(name);
+            _started.Writer.TryWrite(string.Join(' ', _running.Order(StringComparer.Ordinal)));
+        }
+
+        await _ends[name].Task;
+        lock (_running)
+        {
+            _running.Remove(name);
+        }
+
+        return new ProjectResult(name, 0, TimeSpan.Zero, []);
     }
 }

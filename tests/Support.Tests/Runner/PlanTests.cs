@@ -3,24 +3,28 @@ using ActorOrchestrator.TestRunner;
 
 namespace ActorOrchestrator.TestSupport.Tests.Runner;
 
-/// <summary>Goal: each test runs in <c>test</c>, <c>--slow</c> or <c>--extended</c>, whichever servers are installed.
-/// </summary>
+/// <summary>Goal: each test runs in <c>test</c> or in <c>--slow</c>, whichever servers are installed.</summary>
 public sealed class PlanTests
 {
-    private const string Default = "Tier!=Slow&Tier!=Extended";
+    private const string Default = "Tier!=Slow&Tier!=Alone";
+    private const string Found = "(Tier!=Alone)&(a|b)", FoundAlone = "Packing.Alone: (Tier=Alone)&(a|b)";
 
     private static readonly Need There = new("NeedsA", "A", [], () => true);
     private static readonly Need Missing = new("NeedsB", "B", [], () => false);
 
     [Theory]
     [InlineData("", $"Pure: {Default}, Mixed: {Default}, Server: {Default}")]
-    [InlineData("--slow", "Mixed: Tier=Slow&Tier!=Extended, Packing: Tier!=Extended")]
-    [InlineData("--extended", "Packing: Tier=Extended")]
+    [InlineData("--slow", "Mixed: Tier=Slow&Tier!=Alone, Packing: Tier!=Alone, Packing.Alone: Tier=Alone")]
     [InlineData("--unit", $"Pure: {Default}&Tier!=Full, Mixed: Tier=Unit&{Default}")]
-    [InlineData("--filter a|b", "Pure: a|b, Mixed: a|b, Server: a|b, Packing: a|b")]
-    [InlineData("--slow --filter a|b", "Mixed: (Tier=Slow&Tier!=Extended)&(a|b), Packing: (Tier!=Extended)&(a|b)")]
+    [InlineData("--filter a|b", $"Pure: {Found}, Mixed: {Found}, Server: {Found}, Packing: {Found}, {FoundAlone}")]
+    [InlineData("--slow --filter a|b", $"Mixed: (Tier=Slow&Tier!=Alone)&(a|b), Packing: {Found}, {FoundAlone}")]
     public void Options_select_projects_and_their_classes(string options, string jobs) =>
         Assert.Equal(jobs, Jobs(PlanOf(There, options)));
+
+    [Fact]
+    public void A_project_that_only_computes_runs_in_the_background_and_a_marked_test_runs_alone() => Assert.Equal(
+        [Lane.Background, Lane.Shared, Lane.Shared, Lane.Shared, Lane.Alone],
+        PlanOf(There, "--filter a").Select(job => job.Lane));
 
     [Theory]
     [InlineData("")]
@@ -57,8 +61,8 @@ public sealed class PlanTests
 
     [Theory]
     [InlineData("--unit --slow")]
-    [InlineData("--unit --extended")]
-    [InlineData("--slow --extended")]
+    [InlineData("--extended")]
+    [InlineData("--since")]
     [InlineData("--filter")]
     [InlineData("--all")]
     [InlineData("--repeat")]
@@ -73,11 +77,11 @@ public sealed class PlanTests
     {
         var project = TestProject.Parse("X", XDocument.Parse("""
             <Project><PropertyGroup>
-              <NeedsEtcd>true</NeedsEtcd><NeedsMySql>false</NeedsMySql><MostlyWaits>true</MostlyWaits>
+              <NeedsEtcd>true</NeedsEtcd><NeedsMySql>false</NeedsMySql><OnlyComputes>true</OnlyComputes>
             </PropertyGroup></Project>
             """));
 
-        Assert.Equal((Need.Etcd, false, true), (Assert.Single(project.Needs), project.IsSlow, project.MostlyWaits));
+        Assert.Equal((Need.Etcd, false, true), (Assert.Single(project.Needs), project.IsSlow, project.OnlyComputes));
     }
 
     [Fact]
@@ -92,15 +96,18 @@ public sealed class PlanTests
         Assert.Equal([Tier.Unit], TestProject.TiersIn(typeof(PlanTests).Assembly.Location));
 
     private static string Jobs(ImmutableArray<Job> jobs) =>
-        string.Join(", ", jobs.Select(job => $"{job.Project.Name}: {job.Filter}"));
+        string.Join(", ", jobs.Select(job => $"{job.Name}: {job.Filter}"));
 
     private static ImmutableArray<Job> PlanOf(Need need, string options) => Plan.Of(
-        [new("Pure", []), new("Mixed", [need]), new("Server", [need]), new("Packing", [need], IsSlow: true)],
+        [
+            new("Pure", [], OnlyComputes: true), new("Mixed", [need]), new("Server", [need]),
+            new("Packing", [need], IsSlow: true),
+        ],
         Selection.Parse(options.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
         project => project.Name switch
         {
             "Mixed" => ImmutableHashSet.Create(Tier.Unit, Tier.Slow),
-            "Packing" => [Tier.Extended],
+            "Packing" => [Tier.Alone],
             _ => [],
         });
 }

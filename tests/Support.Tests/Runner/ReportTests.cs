@@ -45,6 +45,25 @@ public sealed class ReportTests
         Assert.False(new Report([Project(0, Test("A", "NotExecuted"))], IsFiltered: true).HasPassed);
 
     [Fact]
+    public void In_CI_a_skipped_test_fails_the_run()
+    {
+        var report = new Report([Good, Project(0, Test("B", "NotExecuted"))], IsFiltered: false);
+
+        Assert.True(report.HasPassed);
+        Assert.False((report with { RequiresAll = true }).HasPassed);
+    }
+
+    [Fact]
+    public void The_sum_of_the_processor_time_shows_how_much_of_the_machine_was_unused()
+    {
+        ProjectResult busy = Good with { ProcessorTime = TimeSpan.FromSeconds(75) };
+
+        Assert.Matches(
+            "100 s +150 s of CPU +in all; 25% of 2 cores",
+            new Report([busy, busy], IsFiltered: false).LineOfAll(TimeSpan.FromSeconds(100), cores: 2));
+    }
+
+    [Fact]
     public void The_ten_slowest_classes_are_listed_with_the_sum_of_their_tests()
     {
         TestResult[] tests =

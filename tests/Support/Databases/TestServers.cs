@@ -4,14 +4,10 @@ namespace ActorOrchestrator.TestSupport;
 internal static class TestServers
 {
 #if MYSQL
-    public const string ContractTier = Tier.Extended;
     public const string NoPadCollation = "utf8mb4_0900_bin";
 
     public static ServerKind Kind => ServerKind.MySql;
 #else
-    /// <summary>The tier of a contract that is repeated on MySQL only in <c>--extended</c>. Contracts on values and
-    /// on the DDL of a target do not name it: they run on MySQL in <c>--slow</c>.</summary>
-    public const string ContractTier = Tier.Full;
     public const string NoPadCollation = "utf8mb4_nopad_bin";
 
     public static ServerKind Kind => ServerKind.MariaDb;

@@ -42,7 +42,7 @@ public sealed class EtcdDeployment : IAsyncDisposable
         try
         {
             string tls = $";CaFile={cluster.Members[0].Tls!.CaFile}";
-            await using var client = EtcdClient.Connect($"Endpoints={cluster.Address}{tls}");
+            await using var client = TestClient.Connect($"Endpoints={cluster.Address}{tls}");
             await EnableLoginsAsync(client.Auth, KeyRange.Prefix(prefix));
             return new EtcdDeployment(cluster, $"{tls};User={user};Password={Password}");
         }

@@ -26,7 +26,7 @@ public sealed class ServerCluster(ImmutableArray<ServerProcess> founders) : IAsy
     /// <summary>Asks one member how it is.</summary>
     public static async Task<StatusResponse> StatusAsync(ServerProcess member)
     {
-        await using var etcd = EtcdClient.Connect($"{member.Endpoint}");
+        await using var etcd = TestClient.Connect($"{member.Endpoint}");
         return await etcd.Maintenance.StatusAsync(new() { Deadline = RealTime.Patience });
     }
 
@@ -61,7 +61,7 @@ public sealed class ServerCluster(ImmutableArray<ServerProcess> founders) : IAsy
         foreach (ServerProcess member in Members)
         {
             // A linearizable read: the member has caught up when it answers.
-            await using var etcd = EtcdClient.Connect($"{member.Endpoint}");
+            await using var etcd = TestClient.Connect($"{member.Endpoint}");
             var patient = new CallOptions { Deadline = RealTime.Patience };
             long now = (await etcd.Kv.RangeAsync(new() { Key = KeyRange.Single("/").Key }, patient)).Header.Revision;
             long revision = hashes is [var first, ..] ? first.Revision : now;

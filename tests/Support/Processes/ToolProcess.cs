@@ -60,6 +60,9 @@ public sealed class ToolProcess : IAsyncDisposable
         // A program of .NET that lives for seconds spends a quarter of its processor time on compiling code again.
         info.Environment["DOTNET_TieredPGO"] = "0";
         info.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000";
+
+        // A test that waits for a command of ao to give up passes --timeout.
+        info.Environment["AO_TIMEOUT"] = $"{RealTime.Patience.TotalSeconds:0}s";
         foreach ((string name, string value) in environment ?? ImmutableDictionary<string, string>.Empty)
         {
             info.Environment[name] = value;

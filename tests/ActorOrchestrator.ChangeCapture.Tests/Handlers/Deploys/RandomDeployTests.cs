@@ -8,7 +8,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Handlers.Deploys;
 /// equal to the table, or a status names what they lack.
 /// Method: seeded releases on a real server, with hosts in this process whose types are generated.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class RandomDeployTests(ServerFixture fixture, ITestOutputHelper output) : IClassFixture<ServerFixture>
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Handlers.Deploys;
 
 /// <summary>Goal: a change that waits in an inbox during a deploy gets what migrations have given its row, and no value
 /// is made up. Method: an old version that only stores changes, and then a new one that runs the entities.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WaitingChangeTests(ServerFixture fixture) : IClassFixture<ServerFixture>, IAsyncLifetime
 {
     private App _store = null!;
@@ -48,7 +49,6 @@ public sealed class WaitingChangeTests(ServerFixture fixture) : IClassFixture<Se
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [InlineData("a", "ALTER TABLE a ADD IF NOT EXISTS priority INT NOT NULL DEFAULT 7")]
     [InlineData("a*", "CREATE TABLE a2 (id INT KEY, comment TEXT); ALTER TABLE a2 ADD priority INT NOT NULL DEFAULT 7")]
     public async Task A_column_that_its_table_had_already_gets_no_value(string rule, string migration)

@@ -38,7 +38,7 @@ public sealed class CutOverTests : IAsyncLifetime
     public Task A_shop_goes_from_MariaDB_to_MariaDB() => MoveAsync(ServerKind.MariaDb);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public Task A_shop_goes_from_MySQL_to_MySQL() => MoveAsync(ServerKind.MySql);
 
     private static string Login(LocalServer server) =>
@@ -222,9 +222,8 @@ public sealed class CutOverTests : IAsyncLifetime
 
     private ToolProcess Start(string words)
     {
-        string[] patience = words.Contains("--timeout", StringComparison.Ordinal) ? [] : ["--timeout", "90s"];
         return ToolProcess.Start(
-            AoNode.Ao, [.. words.Split(' '), .. patience, "--endpoints", $"{_etcd.Endpoint}"],
+            AoNode.Ao, [.. words.Split(' '), "--endpoints", $"{_etcd.Endpoint}"],
             ImmutableDictionary<string, string>.Empty.Add("SOURCE_PASSWORD", _source.Password)
                 .Add("TARGET_PASSWORD", _target.Password));
     }

@@ -96,9 +96,10 @@ public sealed class CutoverTopologyTests
         Assert.Contains("Do not use the target", ao.Output, StringComparison.Ordinal);
     }
 
-    [GaleraFact]
+    [Fact]
     public async Task Each_of_two_sources_in_one_Galera_cluster_waits_for_the_other()
     {
+        Prerequisites.Require(GaleraLibrary);
         await using LocalServer east = await Databases.StartAsync(ServerKind.MariaDb);
         await using LocalServer west = await Databases.StartAsync(ServerKind.MariaDb);
         ImmutableArray<int> ports = FreePorts.Take(6);
@@ -136,15 +137,4 @@ public sealed class CutoverTopologyTests
         $"--wsrep-provider-options=gmcast.listen_addr=tcp://{node.Host}:{ports[0]};"
         + $"ist.recv_addr={node.Host}:{ports[1]};gcache.size=8M",
     ];
-
-    private sealed class GaleraFactAttribute : FactAttribute
-    {
-        public GaleraFactAttribute()
-        {
-            if (!TestRun.IsLong || !File.Exists(GaleraLibrary))
-            {
-                Skip = "It starts a Galera cluster; install galera-4, and set AO_LONG=1.";
-            }
-        }
-    }
 }

@@ -246,7 +246,7 @@ public sealed class CutoverWriterTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_queries_of_the_outage_do_not_grow_with_unchanged_tables()
     {
         const int Tables = 300;

@@ -80,7 +80,7 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
     public ToolProcess StartAo(string words) => ToolProcess.Start(
         AoNode.Ao,
         [
-            .. words.Split(' ', StringSplitOptions.RemoveEmptyEntries), "--timeout", "90s", "--endpoints",
+            .. words.Split(' ', StringSplitOptions.RemoveEmptyEntries), "--endpoints",
             $"{_host.Services.GetRequiredService<EmbeddedEtcd>().Address!.Endpoints[0]}",
         ]);
 

@@ -28,7 +28,7 @@ public sealed partial class RollbackTests
     private static partial Regex Statements { get; }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Extended)]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_dry_run_names_what_would_stop_a_rollback_to_an_older_release()
     {
         ServerProgram old = ServerProgram.Find(ServerKind.MySql, "5.7") ?? throw Prerequisites.Missing("MySQL 5.7");
@@ -60,10 +60,9 @@ public sealed partial class RollbackTests
         Assert.Matches("(?s)`weight`.*--capacity.*super_read_only = OFF.*would drop the trigger", refused.Message);
     }
 
-    public static TheoryData<bool> Flavors => TestRun.IsLong ? [true, false] : [false];
-
     [Theory]
-    [MemberData(nameof(Flavors))]
+    [InlineData(true)]
+    [InlineData(false)]
     public async Task With_the_advised_privileges_a_cutover_starts_the_rollback_and_another_one_returns(bool isMariaDb)
     {
         ServerKind kind = isMariaDb ? ServerKind.MariaDb : ServerKind.MySql;

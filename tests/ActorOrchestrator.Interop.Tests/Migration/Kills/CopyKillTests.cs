@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 /// until each copy ends; whether it gains on the writer between two kills depends on the machine.
 /// </summary>
 [Collection(nameof(DatabaseKillTests))]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class CopyKillTests(ITestOutputHelper log)
 {
     private const int KillsOfShortCopy = 7;
@@ -22,11 +22,9 @@ public sealed class CopyKillTests(ITestOutputHelper log)
     // The writer does not wait for the task, which has to catch up with it on a busy machine too.
     private static readonly TimeSpan WritePause = TimeSpan.FromMilliseconds(TestRun.IsLong ? 100 : 300);
 
-    // DatabaseKillTests kills the workers of MariaDB servers in every run.
-    public static TheoryData<bool> Flavors => TestRun.IsLong ? [true, false] : [false];
-
     [Theory]
-    [MemberData(nameof(Flavors))]
+    [InlineData(true)]
+    [InlineData(false)]
     public Task The_target_ends_equal(bool isMariaDb) => RunAsync(isMariaDb ? ServerKind.MariaDb : ServerKind.MySql);
 
     private static Task FillAsync(LocalServer source) => source.ExecuteAsync($"""

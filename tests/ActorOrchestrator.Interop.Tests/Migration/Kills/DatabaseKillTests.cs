@@ -16,7 +16,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 /// </summary>
 [CollectionDefinition(nameof(DatabaseKillTests), DisableParallelization = true)]
 [Collection(nameof(DatabaseKillTests))]
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class DatabaseKillTests(ITestOutputHelper log)
 {
     private static readonly string[] Modes = ["pessimistic", "optimistic"];

@@ -108,7 +108,7 @@ internal sealed class KillableCluster(EtcdEndpoint etcd) : IAsyncDisposable
 
     public async Task<(int Exit, string Output)> RunAsync(params string[] words)
     {
-        await using var ao = ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{etcd}", "--timeout", "50s"]);
+        await using var ao = ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{etcd}"]);
         await ao.EndAsync($"the end of ao {string.Join(' ', words)}");
         return (ao.ExitCode, ao.Output);
     }

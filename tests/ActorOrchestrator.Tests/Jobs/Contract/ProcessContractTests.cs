@@ -47,7 +47,7 @@ public class ProcessContractTests : JobContract
 
     protected override async Task LoseAsync()
     {
-        await using var etcd = EtcdClient.Connect(_etcd!.ConnectionString);
+        await using var etcd = TestClient.Connect(_etcd!.ConnectionString);
         RangeResponse claims = await etcd.Kv.GetAsync(KeyRange.Prefix("/app/__ao__/jobs/plan/claim/"));
         await etcd.Lease.RevokeAsync(claims.Kvs.Single().Lease);
     }

@@ -10,40 +10,25 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 /// Method: three processes suffer a seeded plan of faults, and tell a witness outside etcd what they do. The seed
 /// repeats the plan, but not the timing, so a run that fails keeps the witness's files.
 /// </summary>
-[Collection(nameof(Fleet))] // Two fleets at once would starve each other's sessions.
-[Trait(Tier.Name, Tier.Slow)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class JobFaultTests(ITestOutputHelper output)
 {
     internal static int FaultCount => Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 } count
         ? int.Parse(count, NumberStyles.None, CultureInfo.InvariantCulture)
         : Enum.GetValues<FaultKind>().Length;
 
-    /// <summary>Whether this test and <see cref="Durable.DurableFaultTests"/> both run on a plain etcd and on the
-    /// recommended one. By default each runs on one of the two.</summary>
-    internal static bool RunsOnBothEtcds =>
-        TestRun.IsLong || Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 };
-
+    // DurableFaultTests has the same faults on the recommended etcd.
     [UnixFact]
-    public async Task Jobs_keep_their_laws_and_run_again_after_each_fault()
-    {
-        await Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: false));
-        if (RunsOnBothEtcds)
-        {
-            await Seeds.ForEachAsync(1, seed => CheckAsync(seed, isRecommended: true));
-        }
-    }
+    public Task Jobs_keep_their_laws_and_run_again_after_each_fault() => Seeds.ForEachAsync(1, CheckAsync);
 
     internal static string Counts<T>(IEnumerable<T> items)
         where T : notnull =>
         string.Join(", ", items.Order().CountBy(item => item).Select(count => $"{count.Value} x {count.Key}"));
 
-    internal static Task<EtcdDeployment> StartEtcdAsync(bool isRecommended) =>
-        isRecommended ? EtcdDeployment.StartRecommendedAsync() : EtcdDeployment.StartPlainAsync();
-
     // From here, so that the processes need no retries of their own.
     internal static async Task PutJobsAsync(EtcdDeployment etcd)
     {
-        await using var client = EtcdClient.Connect(etcd.ConnectionString);
+        await using var client = TestClient.Connect(etcd.ConnectionString);
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
         var spec = new JobSpec { Value = ByteString.CopyFromUtf8("\"work\"") };
         foreach (string job in WitnessedService.Jobs)
@@ -52,11 +37,11 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         }
     }
 
-    private async Task CheckAsync(int seed, bool isRecommended)
+    private async Task CheckAsync(int seed)
     {
         string folder = Directory.CreateTempSubdirectory("ao-witness-").FullName;
         output.WriteLine($"The witness is in {folder}.");
-        await RunAsync([.. Fault.Plan(seed, FaultCount)], folder, isRecommended);
+        await RunAsync([.. Fault.Plan(seed, FaultCount)], folder);
 
         var history = new History(new WitnessReader(folder).Read(), WitnessedService.Ttl);
         output.WriteLine($"Lines: {Counts(history.Entries.Select(entry => entry.Act))}");
@@ -70,9 +55,9 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         Directory.Delete(folder, recursive: true);
     }
 
-    private async Task RunAsync(Fault[] plan, string folder, bool isRecommended)
+    private async Task RunAsync(Fault[] plan, string folder)
     {
-        await using EtcdDeployment etcd = await StartEtcdAsync(isRecommended);
+        await using EtcdDeployment etcd = await EtcdDeployment.StartPlainAsync();
         await PutJobsAsync(etcd);
         await using var fleet = new Fleet(etcd, folder);
         await fleet.StartAsync();

@@ -11,8 +11,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Durable;
 /// Method: three processes of <see cref="BankService"/> suffer faults as in <see cref="JobFaultTests"/>, while 100
 /// accounts pay each other. <see cref="BankAudit"/> then checks each transfer and each second.
 /// </summary>
-[Collection(nameof(Fleet))] // Two fleets at once would starve each other's sessions.
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class DurableFaultTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
@@ -20,14 +19,8 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
     private static long CurrentSecond => RealTime.Clock.GetUtcNow().ToUnixTimeSeconds();
 
     [UnixFact]
-    public async Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_through_faults()
-    {
-        await Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: true));
-        if (JobFaultTests.RunsOnBothEtcds)
-        {
-            await Seeds.ForEachAsync(1, seed => RunAsync(seed, isRecommended: false));
-        }
-    }
+    public Task Each_transfer_and_each_scheduled_run_is_applied_exactly_once_through_faults() =>
+        Seeds.ForEachAsync(1, RunAsync);
 
     // A rolling deploy only repeats SIGTERM, and a graceful stop of etcd loses no answer, so etcd is always killed.
     private static Fault[] Plan(int seed) =>
@@ -75,13 +68,13 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
         }
     }
 
-    private async Task RunAsync(int seed, bool isRecommended)
+    private async Task RunAsync(int seed)
     {
         string folder = Directory.CreateTempSubdirectory("ao-bank-").FullName;
         output.WriteLine($"The journal is in {folder}.");
         var journal = new TransferJournal(folder);
-        await using EtcdDeployment etcd = await JobFaultTests.StartEtcdAsync(isRecommended);
-        await using var client = EtcdClient.Connect(etcd.ConnectionString);
+        await using EtcdDeployment etcd = await EtcdDeployment.StartRecommendedAsync();
+        await using var client = TestClient.Connect(etcd.ConnectionString);
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
         Task<BankAudit> history = BankAudit.FollowAsync(client);
         await Task.WhenAll(JobFaultTests.PutJobsAsync(etcd), PutAccountsAsync(jobs));

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Upgrade;
 /// Method: three real processes of <see cref="UpgradeNode"/> are replaced one at a time, as in a StatefulSet, while
 /// they send every kind of <see cref="Traffic"/>. <see cref="UpgradeAudit"/> judges what they have recorded.
 /// </summary>
-[Trait(Tier.Name, Tier.Extended)]
+[Trait(Tier.Name, Tier.Alone)]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
     private static readonly string[] Members = ["m1", "m2", "m3"];
@@ -20,7 +20,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         var ledger = new UpgradeLedger(Directory.CreateTempSubdirectory("ao-upgrade-").FullName);
         output.WriteLine($"The ledger is in {ledger.Folder}.");
         await using ServerProcess etcd = await ServerProcess.StartAsync();
-        await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
+        await using var client = TestClient.Connect($"{etcd.Endpoint}");
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
         await using var cluster = new UpgradeCluster(etcd, ledger, releasedProgram);
         foreach (string member in Members)
