@@ -5,26 +5,35 @@ namespace ActorOrchestrator.Packages.Tests;
 /// <summary>All packages in a folder, packed once from a clone of the checkout whose origin is a local path.</summary>
 /// <remarks>
 /// Their version is a new one at each run, and they are unpacked into a folder of this run: neither a package of an
-/// earlier run nor a published one can be taken for them.
+/// earlier run nor a published one can be taken for them. The libraries are those that the checkout has compiled.
 /// </remarks>
 public sealed class PackedFeed : IDisposable
 {
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("ao-packages-");
+    private readonly DirectoryInfo _root;
     private readonly Lazy<string> _ao;
     private readonly Dictionary<string, string> _published = new(StringComparer.Ordinal);
 
     public PackedFeed()
     {
+        // Only a build of Release compiles the libraries as they are packed, and without the paths of this machine.
+        var built = typeof(PackedFeed).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>();
+        if (built?.Configuration is not "Release")
+        {
+            throw new MissingPrerequisiteException("The packages need a build of Release: run ./build.sh test --slow.");
+        }
+
+        _root = Directory.CreateTempSubdirectory("ao-packages-");
         Version = $"{Published.Version}-test.{_root.Name.Split('-')[^1]}x";
         Clone = Path.Combine(_root.FullName, "clone");
         Users = Directory.CreateDirectory(Path.Combine(_root.FullName, "users")).FullName;
         Packages = Directory.CreateDirectory(Path.Combine(_root.FullName, "packages")).FullName;
         CloneCheckout();
+        CopyCompiledLibraries();
         _ao = new Lazy<string>(InstallAo);
 
         // The checkout was analyzed when it was built; that takes longer than to compile it.
         Output = new UserShell(Clone).Run("dotnet", "pack", "src/Packages.proj", "-c", "Release", "--nologo",
-            "-o", Packages, $"-p:Version={Version}", "-p:RunAnalyzers=false");
+            "-o", Packages, $"-p:Version={Version}", "-p:RunAnalyzers=false", "-p:NoBuild=true");
         File.WriteAllText(Path.Combine(Users, "nuget.config"), $"""
             <configuration>
               <packageSources><add key="built" value="{Packages}" /></packageSources>
@@ -94,10 +103,31 @@ public sealed class PackedFeed : IDisposable
         foreach (string file in files.Split('\0', StringSplitOptions.RemoveEmptyEntries)
             .Where(file => File.Exists(Checkout.PathOf(file))))
         {
-            string copy = Path.Combine(Clone, file);
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(Checkout.PathOf(file), copy);
+            CopyToClone(file);
         }
+    }
+
+    private void CopyCompiledLibraries()
+    {
+        IEnumerable<string> files =
+            from library in Published.Packages
+            where library is not "ActorOrchestrator.Cli"
+            from output in (string[])["bin/Release", "obj/Release", "obj/page"]
+            let folder = Checkout.PathOf($"src/{library}/{output}")
+            where Directory.Exists(folder)
+            from file in Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
+            select Path.GetRelativePath(Checkout.Root, file);
+        foreach (string file in files)
+        {
+            CopyToClone(file);
+        }
+    }
+
+    private void CopyToClone(string file)
+    {
+        string copy = Path.Combine(Clone, file);
+        Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+        File.Copy(Checkout.PathOf(file), copy);
     }
 }
 
