@@ -2,7 +2,7 @@
 name: actororchestrator
 
 x-member: &member
-  image: actororchestrator/ao:0.6.0
+  image: actororchestrator/ao:0.7.0
   environment:
     AO_ENDPOINTS: https://etcd:2379
     AO_SECRET_KEY_FILE: /run/secrets/secret-key
@@ -20,7 +20,7 @@ x-member: &member
 
 services:
   etcd:
-    image: actororchestrator/ao:0.6.0
+    image: actororchestrator/ao:0.7.0
     command:
       - etcd
       - --name=store

@@ -59,7 +59,7 @@ spec:
               app: ao-etcd
       containers:
         - name: ao
-          image: actororchestrator/ao:0.6.0
+          image: actororchestrator/ao:0.7.0
           args:
             - etcd
             - --name=$(POD)
@@ -175,7 +175,7 @@ spec:
               app: ao-node
       containers:
         - name: ao
-          image: actororchestrator/ao:0.6.0
+          image: actororchestrator/ao:0.7.0
           args:
             - node
             - --name=$(POD)
@@ -272,7 +272,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: ao
-              image: actororchestrator/ao:0.6.0
+              image: actororchestrator/ao:0.7.0
               command: [sh, -c, 'dotnet ao.dll store snapshot save /backup/day-`date +%u`.snap']
               env:
                 - name: AO_ENDPOINTS

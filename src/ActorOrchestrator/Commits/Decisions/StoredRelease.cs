@@ -13,7 +13,7 @@ internal sealed record StoredRelease(Version Newest, Version OldestReader)
 {
     /// <summary>What this release writes. Raise the oldest reader with each format that it would misread.</summary>
     public static StoredRelease Own { get; } = new(
-        Version.Parse(typeof(StoredRelease).Assembly.GetName().Version!.ToString(3)), new Version(0, 5, 0));
+        Version.Parse(typeof(StoredRelease).Assembly.GetName().Version!.ToString(3)), new Version(0, 6, 0));
 
     /// <returns>Null if the value is no such record.</returns>
     public static StoredRelease? Read(ByteString value)

@@ -13,7 +13,7 @@ public sealed class StoredReleaseTests
 
     [Theory]
     [InlineData(null)]
-    [InlineData("""{"newest":"0.5.9","oldestReader":"0.5.0"}""")]
+    [InlineData("""{"newest":"0.6.0","oldestReader":"0.5.0"}""")]
     public void A_store_without_a_record_or_with_an_older_one_gets_this_release(string? record)
     {
         if (record is not null)
@@ -23,7 +23,7 @@ public sealed class StoredReleaseTests
 
         _root.Register();
 
-        Assert.Equal($$"""{"newest":"{{StoredRelease.Own.Newest}}","oldestReader":"0.5.0"}""", _root.Release);
+        Assert.Equal($$"""{"newest":"{{StoredRelease.Own.Newest}}","oldestReader":"0.6.0"}""", _root.Release);
         Assert.Single(_root.Started("tree"));
     }
 
