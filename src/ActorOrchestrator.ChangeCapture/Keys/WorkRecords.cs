@@ -69,9 +69,6 @@ internal sealed record AssignmentRecord(string Capture, long Since) : StoredReco
 /// <param name="Sinks">The types that it has.</param>
 internal sealed record CaptureRecord(ImmutableArray<string> Sinks) : StoredRecord
 {
-    /// <summary>Without it, a leader of release 0.5.0 does not balance feeds onto this capture.</summary>
-    public bool SupportsHandover { get; } = true;
-
     /// <summary>The tables and versions of the feeds that its code declares; null for none.</summary>
     public ImmutableArray<string>? Labels { get; init; }
 

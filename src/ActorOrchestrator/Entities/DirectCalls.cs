@@ -1,6 +1,5 @@
 using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Entities;
 
@@ -12,30 +11,12 @@ internal sealed class DirectCalls(PartitionContext context, EntityTable table, C
     // window.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(15);
 
-    private IReadOnlyCollection<Offer>? _offers;
-    private bool _allRememberIds;
     private long _readRevision;
     private bool _isClosed;
 
     public EntityKeys Keys { get; } = context.Keys;
 
     private LocalPartitions Partitions => context.Setting.Entities.Partitions;
-
-    // A host of release 0.5.0 may get this partition, and would know only the ids that have keys.
-    private bool AllHostsRememberIds
-    {
-        get
-        {
-            IReadOnlyCollection<Offer> offers = context.Owner.Offers;
-            if (!ReferenceEquals(offers, _offers))
-            {
-                _offers = offers;
-                _allRememberIds = Offer.AllRememberIds(offers, context.Kind);
-            }
-
-            return _allRememberIds;
-        }
-    }
 
     public bool IsCrowded(string entity) => table.Weights.IsCrowded(entity);
 
@@ -103,6 +84,6 @@ internal sealed class DirectCalls(PartitionContext context, EntityTable table, C
         bool wouldOvertake = newestCommand > _readRevision;
 
         // A command that crashes its process can only be found and quarantined in the inbox.
-        return hasRoom && !wouldOvertake && !crashes.IsSearching && AllHostsRememberIds ? null : Decline.Busy;
+        return hasRoom && !wouldOvertake && !crashes.IsSearching ? null : Decline.Busy;
     }
 }

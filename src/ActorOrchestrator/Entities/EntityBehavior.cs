@@ -127,7 +127,7 @@ internal sealed class EntityBehavior<TState>(
 
             if (turn.Entry.Header!.Callers is not null)
             {
-                turn.Reply = StoredReply.Of(reply, setting.Envelopes, turn.Entry.Header.WantsReplyType);
+                turn.Reply = StoredReply.Of(reply, setting.Envelopes);
             }
         }
     }

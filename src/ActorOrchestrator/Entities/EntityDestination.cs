@@ -4,7 +4,6 @@ using ActorOrchestrator.Entities.Bounds;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Entities;
@@ -13,9 +12,8 @@ namespace ActorOrchestrator.Entities;
 /// <remarks>An entity need not exist, and its partition reads all its commands. So a sender counts the backlog of the
 /// kind now and then, and requires that the partition has not marked the entity as full. It counts an entity's inbox
 /// only when it has added much to it.</remarks>
-/// <param name="jobs">Null for a tool, which need not know who hosts a kind.</param>
-internal sealed class EntityDestination(
-    ICommitStore store, EntityInboxKeys keys, JobKeys? jobs, StoreSpace space, TimeProvider time) : IDestination
+internal sealed class EntityDestination(ICommitStore store, EntityInboxKeys keys, StoreSpace space, TimeProvider time)
+    : IDestination
 {
     private const double MaxShareForExistingEntities = 0.9;
 
@@ -42,7 +40,6 @@ internal sealed class EntityDestination(
         return [.. demands.Select(demand => new Target(this, keys, demand.Path)
         {
             NoRoomForNew = demand.Source is DemandSource.Outside && space.IsNearlyFull ? space.Refusal : null,
-            HostsRememberIds = BacklogOf(demand.Path).HostsRememberIds,
         })];
     }
 
@@ -84,11 +81,6 @@ internal sealed class EntityDestination(
         RequestOp layout = TxnParts.Count(KeyRange.Single(keys.EntityLayout(path.Kind)));
         RequestOp limit = Op.Get(keys.InboxLimit(path.Kind));
         var read = new TxnRequest { Success = { layout, limit, InboxWeight.Counts(keys, path) } };
-        if (jobs is not null)
-        {
-            read.Success.Add(Op.Get(jobs.OffersPrefix.Range));
-        }
-
         TxnResponse found = await store.TxnAsync(read).ConfigureAwait(false);
         if (found.Responses[0].ResponseRange.Count == 0)
         {
@@ -100,8 +92,6 @@ internal sealed class EntityDestination(
         {
             backlog.Allowance.OnCounted(InboxWeight.Of(found.Responses.Skip(2)), Now);
             backlog.Inboxes.Limit = EntityInboxKeys.LimitOf(found.Responses[1].ResponseRange);
-            backlog.HostsRememberIds = jobs is not null
-                && Offer.AllRememberIds(jobs.OffersIn(found.Responses[^1].ResponseRange).Values, path.Kind);
         }
     }
 
@@ -193,16 +183,12 @@ internal sealed class EntityDestination(
         public InboxShares Inboxes { get; } = new();
 
         public Task Count { get; set; } = Task.CompletedTask;
-
-        public bool HostsRememberIds { get; set; }
     }
 
     private sealed class Target(EntityDestination destination, EntityInboxKeys keys, JobAddress path) : IInboxTarget
     {
         /// <summary>Why only entities that exist get commands; null if all do.</summary>
         public required string? NoRoomForNew { get; init; }
-
-        public required bool HostsRememberIds { get; init; }
 
         public JobAddress Path => path;
 
@@ -217,7 +203,7 @@ internal sealed class EntityDestination(
             InboxKeys.CommandName(EntityInboxKeys.HashOf(command), command.Stamp);
 
         // The sender of an enqueued command learns of a repetition only from the key.
-        public bool RemembersIdOf(OutgoingMessage message) => HostsRememberIds && message.IsCall;
+        public bool RemembersIdOf(OutgoingMessage message) => message.IsCall;
 
         public Action? Require(
             TxnRequest request, IEnumerable<OutgoingMessage> messages, TxnBatch batch, bool readsGuards)

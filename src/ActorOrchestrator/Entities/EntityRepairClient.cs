@@ -19,7 +19,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
     private readonly EnqueueClient _sender = inboxes.Sender.For(
-        (etcd, space) => new EntityDestination(etcd, store.Keys.Inbox, jobs: null, space, inboxes.Time));
+        (etcd, space) => new EntityDestination(etcd, store.Keys.Inbox, space, inboxes.Time));
 
     // An import waits for hundreds of replies at once.
     private readonly SharedReadClient _reads = new(inboxes.Etcd, inboxes.Continuations);

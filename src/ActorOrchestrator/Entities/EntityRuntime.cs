@@ -24,8 +24,8 @@ internal sealed class EntityRuntime
         Partitions = new LocalPartitions(setting.Options.Jobs);
         Checks = new InboxChecks(Partitions, store, space);
         _sendHere = group => Checks.Receive(group);
-        DestinationOfSaves = new EntityDestination(store, Keys, jobs: null, space, setting.Time);
-        Store = Inboxes.Sender.For((own, room) => new EntityDestination(own, Keys, jobs, room, setting.Time));
+        DestinationOfSaves = new EntityDestination(store, Keys, space, setting.Time);
+        Store = Inboxes.Sender.For((own, room) => new EntityDestination(own, Keys, room, setting.Time));
         _watches = setting.Options.Jobs.Where(kind => kind.Entities is not null).ToDictionary(
             kind => kind.Name, kind => new StateWatchClient(setting, new(Keys, kind.Name)), StringComparer.Ordinal);
         Sender = new EntitySender(setting, Store, FindRoute);

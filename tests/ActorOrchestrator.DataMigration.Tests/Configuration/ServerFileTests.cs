@@ -84,11 +84,11 @@ public sealed class ServerFileTests
         "Line 11 has", Assert.Single(Read("    syncer-thread: 3", line).Errors).Fix, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("off", false)]
-    [InlineData("required", true)]
-    [InlineData("verify", true)]
-    [InlineData("sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff", true)]
-    public void A_tls_setting_is_stored_so_that_a_release_that_ignores_it_sends_no_plaintext(string mode, bool hasTls)
+    [InlineData("off")]
+    [InlineData("required")]
+    [InlineData("verify")]
+    [InlineData("sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff")]
+    public void A_tls_setting_is_stored_and_shown_again(string mode)
     {
         TaskConfig task = Read("user: dm", $"tls: {mode}").Value!;
         TaskConfig stored = JsonSerializer.Deserialize(
@@ -96,7 +96,7 @@ public sealed class ServerFileTests
 
         DatabaseServer shown = TaskFile.Read($"{TaskFileWriter.Write(stored)}", "").Value!.TargetDatabase.Server!;
 
-        Assert.Equal((mode, hasTls), (shown.Tls, stored.TargetDatabase.Server!.Security is not null));
+        Assert.Equal((mode, mode), (shown.Tls, stored.TargetDatabase.Server!.TlsMode));
     }
 
     [Fact]

@@ -218,19 +218,6 @@ public sealed class DirectCallTests
         Assert.Equal((1, 1, 1), (await calls[0], await calls[1], _handled));
     }
 
-    [Fact]
-    public async Task While_a_host_of_0_5_0_offers_the_kind_each_id_has_a_key_for_ten_minutes()
-    {
-        await using EntityCluster test = await EntityCluster.StartAsync();
-        test.Put("plan/offer/old", """{"kinds":{"logs":{"capacity":0,"labels":[]}},"draining":true}""");
-        await test.WaitAsync(1);
-
-        test.Call("a", "1", id: "x");
-        await test.WaitAsync(590);
-
-        Assert.Single(test.Keys("seen/"));
-    }
-
     private async Task<EntityCluster> StartAsync(
         ModelEtcdOptions? etcd = null, Action<EntityOptions<List<string>>>? configure = null)
     {

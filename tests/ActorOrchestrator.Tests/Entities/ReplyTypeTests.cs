@@ -54,7 +54,7 @@ public sealed class ReplyTypeTests
 
     private static TRead Call<TReturned, TRead>(TReturned reply, Envelopes? caller = null) =>
         new ReplyReader(caller ?? new Envelopes([]), typeof(Declined).Assembly)
-            .Read<TRead>(StoredReply.Of(reply, new Envelopes([]), withType: true));
+            .Read<TRead>(StoredReply.Of(reply, new Envelopes([])));
 
     private static void AssertRefused<TReturned, TRead>(TReturned reply, string text)
     {

@@ -6,35 +6,16 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorOrchestrator.Tests.Jobs;
 
 /// <summary>
-/// Goal: a singleton replaces a leader actor of release 0.5.0, never runs beside it, and gets its backlog.
+/// Goal: a singleton gets the backlog that a leader actor of release 0.5.0 has left.
 /// Method: the test writes that release's keys into the store of a service.
 /// </summary>
 public sealed class LeaderActorUpgradeTests
 {
     private const string Keys = "/app/__ao__/jobs/";
-    private const string OldOffer = """{"kinds":{},"leaderActors":["one"],"leaderReactors":[],"isCandidate":false}""";
 
     // The body is {"number":7}.
     private const string OldBacklog =
         """{"version":1,"messages":[{"from":1,"message":{"to":"","type":"Add","body":"eyJudW1iZXIiOjd9"}}]}""";
-
-    [Fact]
-    public async Task A_singleton_waits_until_no_member_has_a_leader_actor_of_its_name()
-    {
-        await using JobService service = await JobService.StartAsync(o => Adder.AddTo(o));
-        await service.Etcd.Kv.PutAsync(Keys + "plan/offer/old", OldOffer);
-
-        await service.AddAsync("b", AddSingleton);
-        IJobs<NotUsed> singleton = service["b"].Services.GetRequiredService<IJobs<NotUsed>>();
-        await RealTime.UntilAsync(
-            async () => await singleton.GetStatusAsync("one") is { Reason: "no process runs jobs of this kind" });
-        await RealTime.DelayAsync(TimeSpan.FromMilliseconds(300));
-        string[] whileOffered = [.. service.Journal];
-        await service.Etcd.Kv.DeleteAsync(Keys + "plan/offer/old");
-
-        await service.Journal.UntilAsync("started");
-        Assert.Empty(whileOffered);
-    }
 
     [Fact]
     public async Task A_singleton_gets_the_backlog_of_the_leader_actor_once()

@@ -13,12 +13,6 @@ internal static class ServerFields
         Fields? security = fields.Object("security");
         string mode = fields.Text("tls").Trim().ToLowerInvariant();
         TlsSettings? tls = security is null ? null : Certificates(security, mode, context);
-        if (mode is not ("" or TlsPolicy.Off))
-        {
-            // A worker of 0.5.0 ignores tls, and would connect in plaintext if the server had no security.
-            tls ??= new TlsSettings();
-        }
-
         return new DatabaseServer(
             Resolved(fields, "host", context), fields.Number("port", 3306), Resolved(fields, "user", context))
         {
@@ -29,7 +23,7 @@ internal static class ServerFields
             MaxAllowedPacket = fields.Number("max-allowed-packet", 0L),
 
             // Kept for a warning: who writes the field expects TLS.
-            Unknown = security is not null && tls is null
+            Unknown = security is not null && tls is null && mode is ("" or TlsPolicy.Off)
                 ? new Dictionary<string, JsonElement>(StringComparer.Ordinal) { ["security"] = JsonElement.Parse("1") }
                 : null,
         };

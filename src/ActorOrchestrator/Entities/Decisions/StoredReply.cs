@@ -7,9 +7,9 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>The stored reply to a call: empty for none, a plus sign and the value, or a minus sign, a line with the
-/// exception's type, and its message. An equals sign and a line with the value's type replace the plus sign, unless the
-/// caller runs release 0.5.0 and has not asked for that. Pure.</summary>
+/// <summary>The stored reply to a call: empty for none; an equals sign, a line with the value's type, and the value; or
+/// a minus sign, a line with the exception's type, and its message. The reply to an order, and one that release 0.5.0
+/// has stored, is a plus sign and the value. Pure.</summary>
 internal static class StoredReply
 {
     private const int MaxErrorLength = 2_000;
@@ -18,7 +18,6 @@ internal static class StoredReply
     private static readonly byte[] UnknownMember =
         Encoding.UTF8.GetBytes($"{RememberedId.Released}{typeof(UnknownMemberException).FullName}\n");
 
-    // Release 0.5.0 takes it for a type that it lacks, and so also tells its caller that the call was applied.
     private static readonly ByteString ExpiredReply = ByteString.CopyFromUtf8("=ao:expired\n");
 
     private static readonly ByteString ErasedFailure = ByteString.CopyFromUtf8("-ao:erased\nIts entity was erased.");
@@ -50,7 +49,7 @@ internal static class StoredReply
     public static bool IsExpired(ByteString reply) => reply == ExpiredReply;
 
     /// <exception cref="JobException">It cannot be stored.</exception>
-    public static ByteString Of<T>(T reply, Envelopes codecs, bool withType)
+    public static ByteString Of<T>(T reply, Envelopes codecs)
     {
         if (reply is null)
         {
@@ -65,8 +64,7 @@ internal static class StoredReply
                 "AO-JOB-0302", $"The reply has {body.Length} bytes. Allowed: up to {MessageEncoder.MaxBytes}.");
         }
 
-        ReadOnlySpan<byte> start = withType ? Encoding.UTF8.GetBytes($"={type}\n") : "+"u8;
-        return ByteString.CopyFrom([.. start, .. body]);
+        return ByteString.CopyFrom([.. Encoding.UTF8.GetBytes($"={type}\n"), .. body]);
     }
 
     public static ByteString OfOrder(bool hasChanged) => ByteString.CopyFromUtf8(hasChanged ? "+true" : "+false");

@@ -126,7 +126,8 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>Null unless it is a call. Has the entities whose handlers wait for the reply.</summary>
     public IReadOnlyList<string>? Callers { get; init; }
 
-    /// <summary>Whether the reply must name its type. Release 0.5.0 asks for that only in an <c>Ask</c>.</summary>
+    /// <summary>Set for calls, and read only by release 0.6.0. Without it, an owner of that release does not name the
+    /// type of its reply, so the caller cannot check that type.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WantsReplyType { get; init; }
 

@@ -86,8 +86,8 @@ internal sealed record KindOffer(int Capacity, string[] Labels)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public Fitness Fitness { get; init; }
 
-    /// <summary>Whether its receivers remember the ids that they have handled. Those of release 0.5.0 rely on the keys
-    /// that senders store.</summary>
+    /// <summary>Set for entities, and read only by release 0.6.0. Without it, that release declines all direct calls to
+    /// the kind, and keeps a key for the id of each call.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RemembersIds { get; init; }
 }

@@ -278,9 +278,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     private Offer MakeOffer()
     {
         OrchestratorOptions options = host.Setting.Options;
-        IEnumerable<JobKind> offered =
-            _kinds.Values.Where(kind => !kind.IsSingleton || !members.MayRunLeaderActor(kind.Name));
-        var kinds = offered.ToDictionary(
+        var kinds = _kinds.Values.ToDictionary(
             kind => kind.Name,
             kind => new KindOffer(kind.Options.Capacity, [.. kind.Options.Labels])
             {

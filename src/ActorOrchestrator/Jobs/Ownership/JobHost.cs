@@ -42,13 +42,6 @@ internal sealed class JobHost : LoopContext
 
     public InboxContext Inboxes { get; }
 
-    /// <summary>Those of all members, as far as they are known. Thread-safe.</summary>
-    public IReadOnlyCollection<Offer> Offers
-    {
-        get => Volatile.Read(ref field);
-        set => Volatile.Write(ref field, value);
-    } = [];
-
     /// <summary>Null while jobs may not run.</summary>
     public SessionStarted? Session { get; set; }
 

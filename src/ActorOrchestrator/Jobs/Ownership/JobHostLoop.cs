@@ -42,7 +42,7 @@ internal sealed class JobHostLoop : Loop
         var owners = new OwnerDirectory(_host);
         _receiver = new MessageReceiver(_host, _host.Activations, owners);
         var backlogs = new Backlogs(_host, _host.Activations, owners, _receiver);
-        _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
+        _members = new OtherMembers(_host);
         _jobs = new HeldJobs(_host, backlogs, _members);
         _router = new MessageRouter(_host, _host.Activations, owners, _receiver);
         _receiver.Reply = _router.Reply;

@@ -16,9 +16,6 @@ internal sealed class LoopJob(JobInstance job)
 
     public JobInstance Job => job;
 
-    /// <inheritdoc cref="JobHost.Offers"/>
-    public IReadOnlyCollection<Offer> Offers => _held.Host.Offers;
-
     /// <summary>The job's method.</summary>
     /// <returns>Ends with the loop, and fails with what that has thrown.</returns>
     public Task RunAsync(LoopSpec spec)

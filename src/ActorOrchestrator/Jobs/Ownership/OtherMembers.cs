@@ -6,8 +6,7 @@ namespace ActorOrchestrator.Jobs.Ownership;
 /// <summary>Follows the offers of all members, so that jobs run whichever process has won the election.</summary>
 /// <remarks>If the leader has no jobs, the oldest member that has them places them.</remarks>
 /// <param name="host">Of the process.</param>
-/// <param name="onChanged">Called when an offer has changed.</param>
-internal sealed class OtherMembers(JobHost host, Action onChanged)
+internal sealed class OtherMembers(JobHost host)
 {
     private const string Timer = "#leader";
 
@@ -21,11 +20,6 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
     private long? _leader;
     private TimeSpan _leaderSince;
 
-    /// <summary>Whether a member of release 0.5.0 may run a leader actor of this name. The singleton that replaces it
-    /// must wait, because that member ignores the singleton's claim.</summary>
-    public bool MayRunLeaderActor(string name) => !_isLoaded
-        || _offers.Values.Any(member => member.Offer.LeaderActors?.Contains(name, StringComparer.Ordinal) is true);
-
     /// <summary>The kinds that are offered by other members which are not draining; null if unknown.</summary>
     public HashSet<string>? KindsOfStayingMembers() => _isLoaded
         ? _offers.Values.Where(member => member.Lease != host.Lease && !member.Offer.Draining)
@@ -36,7 +30,6 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
     {
         _unfollow?.Invoke();
         _offers.Clear();
-        host.Offers = [];
         _isLoaded = false;
         bool isFollowed = host.Session is not null && host.Setting.Options.RunsJobs;
         _unfollow = isFollowed ? host.Follow("offers", host.Keys.OffersPrefix, OnOffers) : null;
@@ -72,9 +65,7 @@ internal sealed class OtherMembers(JobHost host, Action onChanged)
         }
 
         _isLoaded = true;
-        host.Offers = [.. _offers.Values.Select(member => member.Offer)];
         Decide();
-        onChanged();
     }
 
     private void Decide()

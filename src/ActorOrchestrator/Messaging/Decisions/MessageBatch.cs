@@ -13,9 +13,6 @@ internal sealed record MessageBatch(int Version, long From, Envelope[] Messages)
 {
     public const int Format = 1;
 
-    /// <summary>Without it, a receiver of release 0.5.0 does not answer <see cref="Verdict.Full"/>.</summary>
-    public bool ReadsFull { get; } = true;
-
     /// <returns>Null if the value is not a batch of this format.</returns>
     public static MessageBatch? Decode(ByteString value)
     {
