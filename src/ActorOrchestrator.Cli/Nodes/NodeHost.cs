@@ -163,8 +163,7 @@ internal sealed class NodeHost : IAsyncDisposable
         return !setting.IsWorker ? o : o.AddMigrationWorker(
             new MigrationWorkerOptions(setting.Name, Path.Combine(setting.Data, FolderName.OfOne(setting.Name)))
             {
-                // A free port is another one after each restart, which a leader of 0.2.0 would refuse.
-                Address = setting is { Listen.Port: 0, Advertise: null } ? "" : address,
+                Address = address,
                 Capacity = setting.Capacity,
             }.WithMySql(),
             setting.Migration);
