@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Reactors;
 using Google.Protobuf;
 using static ActorOrchestrator.OrchestratorProtocol;
 
@@ -24,7 +25,11 @@ internal static class OwnerCodec
 
     private static readonly JsonSerializerOptions Json = new()
     {
-        Converters = { new KeyConverter(), new TraceConverter(), new JsonStringEnumConverter() },
+        Converters =
+        {
+            new KeyConverter(), new TraceConverter(),
+            new JsonStringEnumConverter<ReactorScope>(EnumNamingPolicy.Instance), new JsonStringEnumConverter(),
+        },
         IgnoreReadOnlyProperties = true,
     };
 

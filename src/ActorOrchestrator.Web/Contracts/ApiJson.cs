@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using ActorOrchestrator.Reactors;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
@@ -66,5 +67,5 @@ internal sealed class SecondsConverter : JsonConverter<TimeSpan>
 }
 
 /// <summary>What is one of several is a word.</summary>
-internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.CamelCase)
+internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(EnumNamingPolicy.Instance)
     where T : struct, Enum;

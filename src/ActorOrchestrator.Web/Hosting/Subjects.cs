@@ -76,7 +76,7 @@ internal static class Subjects
             Etcd = etcd,
             Root = root,
             ReservedPath = members.Advanced.ReservedPath,
-            Election = KeyRange.Prefix($"{members.Advanced.Election ?? reserved.Election}/"),
+            Election = KeyRange.Prefix($"{members.Election ?? reserved.Election}/"),
             MembersPath = members.Advanced.Members ?? reserved.Members,
             Resigned = reserved.Resigned.Bytes,
             Codec = members.Advanced.MemberCodec,

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Campaign;
 
-/// <summary>Holds one etcd session: a lease that is kept alive, and the member key attached to it. Standalone reactors
+/// <summary>Holds one etcd session: a lease that is kept alive, and the member key attached to it. Unfenced reactors
 /// share a second SessionActor, which has no member key. <see cref="SessionLoop"/> has the logic,
 /// <see cref="CampaignProtocol"/> the messages.</summary>
 /// <remarks>

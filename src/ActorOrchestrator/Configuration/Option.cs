@@ -48,7 +48,7 @@ internal sealed class Option
             let kind = KindOf(property)
             where kind is not null
             select new Option(property, kind.Value, defaults, ownerIn);
-        return [.. all.DistinctBy(option => option.Name, StringComparer.Ordinal)];
+        return [.. all];
     }
 
     public object? Get(object options) => _property.GetValue(_ownerIn(options));

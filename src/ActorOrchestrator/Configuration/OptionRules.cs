@@ -88,7 +88,7 @@ internal static class OptionRules
 
         foreach ((string name, string? path) in new[]
         {
-            (nameof(options.Advanced.Election), options.Advanced.Election),
+            (nameof(options.Election), options.Election),
             (nameof(options.Advanced.Members), options.Advanced.Members),
         })
         {

@@ -121,7 +121,7 @@ internal sealed record OrchestratorSetting
     /// <summary>Of new sessions: a sick process must not hammer the store, even if its root is restarted.</summary>
     public TokenBucket RestartPace { get; private init; } = null!;
 
-    public string ElectionName => Options.Advanced.Election ?? Reserved.Election;
+    public string ElectionName => Options.Election ?? Reserved.Election;
 
     public string MembersPath => Options.Advanced.Members ?? Reserved.Members;
 

@@ -80,6 +80,6 @@ public enum ReactorScope
     /// <summary>Runs while the session is active; its transactions are fenced by the member key.</summary>
     Member,
 
-    /// <summary>Always; its transactions are not fenced. Also named <c>ReactorScope.Unfenced</c>.</summary>
-    Standalone,
+    /// <summary>Always; its transactions are not fenced.</summary>
+    Unfenced,
 }

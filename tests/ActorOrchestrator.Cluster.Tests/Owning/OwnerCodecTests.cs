@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.Cluster.Owning;
 using Google.Protobuf;
@@ -45,6 +46,17 @@ public sealed class OwnerCodecTests
 
         Assert.Contains(typeof(Resynced), replies);
         Assert.All(replies, reply => Assert.IsType(reply, OwnerCodec.Decode(new(0, reply.Name, [.. "{\"New\":1}"u8]))));
+    }
+
+    [Fact]
+    public void An_unfenced_reactor_travels_under_the_name_that_release_0_6_0_knows()
+    {
+        ReadOnlySpan<byte> released = """{"Trees":[{"Reactor":"r","Scope":"Standalone","Phase":"Ready"}]}"""u8;
+
+        var status = (OrchestratorStatus)OwnerCodec.Decode(new(0, nameof(OrchestratorStatus), [.. released]));
+
+        Assert.Equal(ReactorScope.Unfenced, Assert.Single(status.Trees).Scope);
+        Assert.Contains("\"Scope\":\"standalone\"", Encoding.UTF8.GetString([.. OwnerCodec.Encode(status).Body]));
     }
 
     [Fact]

@@ -34,7 +34,7 @@ public sealed class OptionsTests : IAsyncLifetime
             _store.Join(builder.Services, "a", address);
             builder.Services.AddActorOrchestrator("bank", o =>
             {
-                (o.MemberId, o.Advanced.Election, o.Advanced.Members) = ("b", "/elections/bank", "/members/bank");
+                (o.MemberId, o.Election, o.Advanced.Members) = ("b", "/elections/bank", "/members/bank");
                 o.UseEtcd(_store.Address).AddReactor<Store.Idler>(KeyPrefix.Of("/bank/"));
             });
         });

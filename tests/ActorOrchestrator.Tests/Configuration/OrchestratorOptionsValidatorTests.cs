@@ -24,7 +24,7 @@ public sealed class OrchestratorOptionsValidatorTests
     {
         OrchestratorOptions options = Bank(reactor => reactor.TickInterval = TimeSpan.Zero);
         options.SessionTtl = TimeSpan.FromMilliseconds(500);
-        options.Advanced.Election = "owner/";
+        options.Election = "owner/";
         OptionLayers.Apply("bank", options, new Hashtable
         {
             ["ACTORORCHESTRATOR__BANK__CAMPAIGNBURST"] = "11",

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using ActorOrchestrator.Testing.Clusters;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
@@ -7,20 +5,11 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Tests.Keys;
 
 /// <summary>
-/// Goal: names keep their meaning in JSON, conversions and messages.
+/// Goal: names keep their meaning in conversions and messages.
 /// Method: messages go through a simulated member.
 /// </summary>
 public sealed class TwinTests
 {
-    private static readonly JsonSerializerOptions Names = new() { Converters = { new JsonStringEnumConverter() } };
-
-    [Fact]
-    public void Unfenced_is_printed_as_Standalone()
-    {
-        Assert.Equal("Standalone", ReactorScope.Unfenced.ToString());
-        Assert.Equal("\"Standalone\"", JsonSerializer.Serialize(ReactorScope.Unfenced, Names));
-    }
-
     [Fact]
     public void A_result_without_a_value_converts_without_loss()
     {

@@ -20,7 +20,7 @@ public sealed class TreePlanTests
 
             Assert.Equal((set & 28) == 12, TreePlan.IsWanted(ReactorScope.Owner, facts));
             Assert.Equal((set & 25) == 9, TreePlan.IsWanted(ReactorScope.Member, facts));
-            Assert.Equal((set & 18) == 2, TreePlan.IsWanted(ReactorScope.Standalone, facts));
+            Assert.Equal((set & 18) == 2, TreePlan.IsWanted(ReactorScope.Unfenced, facts));
         }
     }
 

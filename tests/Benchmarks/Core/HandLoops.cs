@@ -49,7 +49,7 @@ internal sealed class HandLoops
         var permit = new WritePermit("0123456789abcdef", null, new FenceGate(null, static () => true), Lease: 1);
         return new StateSpec(
             new TreeContext(
-                "bench", ReactorScope.Standalone, options, keys, EtcdDefaults.Clock, telemetry, new(new Random(1)))
+                "bench", ReactorScope.Unfenced, options, keys, EtcdDefaults.Clock, telemetry, new(new Random(1)))
             {
                 Watchdog = new Watchdog(EtcdDefaults.Clock, static reason => throw new TimeoutException(reason)),
             },

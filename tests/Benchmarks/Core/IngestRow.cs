@@ -117,7 +117,7 @@ internal static class IngestRow
 
                 return TickResult.Nothing;
             }),
-            ReactorScope.Standalone, Ticks.Unlimited));
+            ReactorScope.Unfenced, Ticks.Unlimited));
         live.Start();
         long end = await done.Task.ConfigureAwait(false);
         return Events / Stopwatch.GetElapsedTime(began, end).TotalSeconds;

@@ -77,7 +77,7 @@ internal static class SyncRow
                 ticked.TrySetResult(snapshot.Count == Keys ? Stopwatch.GetTimestamp() : 0);
                 return TickResult.Nothing;
             }),
-            ReactorScope.Standalone));
+            ReactorScope.Unfenced));
         long start = Stopwatch.GetTimestamp();
         live.Start();
         long first = await ticked.Task.ConfigureAwait(false);

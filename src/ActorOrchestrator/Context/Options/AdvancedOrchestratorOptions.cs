@@ -17,10 +17,6 @@ public sealed class AdvancedOrchestratorOptions
     /// <value>The default is null: the prefix of the first reactor, or <c>/{name}/</c> without one.</value>
     public KeyPrefix? Root { get; set => field = _sources.ByCode(value); }
 
-    /// <summary>The election: its candidates are the keys <c>{Election}/{lease}</c>.</summary>
-    /// <value>The default is null: <c>{Root}__ao__/owner</c>.</value>
-    public string? Election { get; set => field = _sources.ByCode(value); }
-
     /// <summary>The members are the keys <c>{Members}/{MemberId}</c>.</summary>
     /// <value>The default is null: <c>{Root}__ao__/member</c>.</value>
     public string? Members { get; set => field = _sources.ByCode(value); }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
@@ -17,9 +16,9 @@ public sealed partial class OrchestratorOptions
     /// <summary>Options that few programs need. Their configuration keys are not nested under "advanced".</summary>
     public AdvancedOrchestratorOptions Advanced => field ??= new(Sources);
 
-    /// <inheritdoc cref="AdvancedOrchestratorOptions.Election"/>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? Election { get => Advanced.Election; set => Advanced.Election = value; }
+    /// <summary>The election: its candidates are the keys <c>{Election}/{lease}</c>.</summary>
+    /// <value>The default is null: <c>{Root}__ao__/owner</c>.</value>
+    public string? Election { get; set => field = Sources.ByCode(value); }
 
     /// <summary>The name of this process among the members.</summary>
     /// <value>The default is empty: the machine's name, the process id and something random. One segment of up to 128

@@ -67,7 +67,7 @@ internal sealed class OrchestratorLoop : Loop
         _jobs.Begin();
         _sessions.OpenMember();
         _upkeep.Begin();
-        if (_trees.Slots.Any(slot => slot.Scope is ReactorScope.Standalone))
+        if (_trees.Slots.Any(slot => slot.Scope is ReactorScope.Unfenced))
         {
             _sessions.OpenStandalone();
         }

@@ -124,7 +124,7 @@ internal sealed class Shutdown(
         foreach ((TreeSlot slot, bool hadTime) in _handing.Where(one => one.Key.Tree is null).ToList())
         {
             _isCutOff |= (hadTime && !slot.HasHandedOver)
-                || (state.Session is null && slot.Scope is not ReactorScope.Standalone);
+                || (state.Session is null && slot.Scope is not ReactorScope.Unfenced);
             _handing.Remove(slot);
         }
     }

@@ -36,7 +36,7 @@ internal sealed class Supervisor(
             case HangOver over:
                 OnHangOver(trees.Find(over.Reactor)!);
                 return true;
-            case Fenced when trees.Find(sender) is { Scope: ReactorScope.Standalone } slot:
+            case Fenced when trees.Find(sender) is { Scope: ReactorScope.Unfenced } slot:
                 // Its lease says nothing about the member's. A tree that is ending has had its lease replaced.
                 if (!slot.IsEnding)
                 {
@@ -126,7 +126,7 @@ internal sealed class Supervisor(
                 candidacy.StepBack();
                 shutdown.Continue();
                 break;
-            case (_, ReactorScope.Standalone):
+            case (_, ReactorScope.Unfenced):
                 trees.Drop(slot);
                 slot.NotBefore = setting.Now + Limits.RebuildLast;
                 shutdown.Continue();

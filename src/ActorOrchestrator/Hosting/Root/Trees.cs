@@ -98,7 +98,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         { OffBecause: { } off } => off,
         _ when state.Hung.ContainsKey(slot) => "the reactor hangs",
         _ when state.IsLeaving => "this process is draining",
-        { Scope: not ReactorScope.Standalone } when state.Session is null => "there is no session with etcd",
+        { Scope: not ReactorScope.Unfenced } when state.Session is null => "there is no session with etcd",
         _ when state.SchemaTrouble is var (trouble, _) => trouble.Reason,
         { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
             ? "this process is evicted from the election"
@@ -112,7 +112,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
     private void Start(TreeSlot slot)
     {
         CampaignProtocol.SessionStarted session =
-            slot.Scope is ReactorScope.Standalone ? state.Standalone! : state.Session!;
+            slot.Scope is ReactorScope.Unfenced ? state.Standalone! : state.Session!;
         var permit = new WritePermit(session.Incarnation, session.Member, session.Gate, session.Session.LeaseId);
         if (slot.Scope is ReactorScope.Owner && state.Tenure is not null)
         {

@@ -7,7 +7,7 @@ internal static class TreePlan
     {
         ReactorScope.Owner => facts.IsLeading && facts.IsSchemaRight,
         ReactorScope.Member => facts.HasSession && facts.IsSchemaRight,
-        ReactorScope.Standalone => facts.HasStandaloneLease,
+        ReactorScope.Unfenced => facts.HasStandaloneLease,
         _ => throw new InvalidOperationException($"{scope} is not a scope."),
     };
 }

@@ -74,7 +74,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             Marker = spec.Prefix.Key("-"),
         };
         var tree = new TreeContext(
-            spec.Name, ReactorScope.Standalone, new ReactorOptions(), keys, setting.Time,
+            spec.Name, ReactorScope.Unfenced, new ReactorOptions(), keys, setting.Time,
             setting.Telemetry.Of(spec.Name), new Pauses(new Random(setting.Seed)))
         {
             Watchdog = new Watchdog(setting.Time, static _ => { }),

@@ -30,10 +30,10 @@ public sealed class RolloutTests
     [Theory]
     [InlineData(ReactorScope.Owner, true)]
     [InlineData(ReactorScope.Member, true)]
-    [InlineData(ReactorScope.Standalone, true)]
+    [InlineData(ReactorScope.Unfenced, true)]
     [InlineData(ReactorScope.Owner, false)]
     [InlineData(ReactorScope.Member, false)]
-    [InlineData(ReactorScope.Standalone, false)]
+    [InlineData(ReactorScope.Unfenced, false)]
     public async Task A_rolling_update_finds_every_process_ready_and_migrates_once(ReactorScope scope, bool addsFirst)
     {
         (_scope, _hasOwner) = (scope, false);
@@ -83,7 +83,7 @@ public sealed class RolloutTests
 
     [Theory]
     [InlineData(ReactorScope.Member)]
-    [InlineData(ReactorScope.Standalone)]
+    [InlineData(ReactorScope.Unfenced)]
     public async Task An_old_process_that_was_cut_off_during_the_migration_stops(ReactorScope scope)
     {
         _scope = scope;

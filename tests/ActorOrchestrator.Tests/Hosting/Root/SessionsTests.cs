@@ -49,7 +49,7 @@ public sealed class SessionsTests
     [Fact]
     public void A_lost_standalone_session_is_replaced_alone()
     {
-        var root = new RootStand(ReactorScope.Standalone);
+        var root = new RootStand(ReactorScope.Unfenced);
         HandPeer old = root.Standalone;
 
         root.Tell(new SessionLost("AO-SES-1501", "expired"), old);
@@ -61,7 +61,7 @@ public sealed class SessionsTests
     [Fact]
     public void A_crashed_standalone_session_is_reopened_after_a_pause()
     {
-        var root = new RootStand(ReactorScope.Standalone);
+        var root = new RootStand(ReactorScope.Unfenced);
         HandPeer old = root.Standalone;
         root.Crash(old);
         Assert.Same(old, root.Standalone);

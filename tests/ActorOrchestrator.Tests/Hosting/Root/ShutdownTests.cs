@@ -134,7 +134,7 @@ public sealed class ShutdownTests
     [Fact]
     public void A_drain_continues_when_a_standalone_tree_fails()
     {
-        var root = new RootStand(ReactorScope.Standalone);
+        var root = new RootStand(ReactorScope.Unfenced);
         root.OpenStandalone();
         root.Tell(new Drain());
 

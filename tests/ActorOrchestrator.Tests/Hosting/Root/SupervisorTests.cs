@@ -98,7 +98,7 @@ public sealed class SupervisorTests
     [Fact]
     public void A_crashed_standalone_session_stops_its_trees()
     {
-        var root = new RootStand(ReactorScope.Standalone);
+        var root = new RootStand(ReactorScope.Unfenced);
         root.OpenStandalone();
 
         root.Crash(root.Standalone);
@@ -109,7 +109,7 @@ public sealed class SupervisorTests
     [Fact]
     public void A_fenced_standalone_tree_is_replaced_and_the_member_keeps_its_session()
     {
-        var root = new RootStand(ReactorScope.Standalone);
+        var root = new RootStand(ReactorScope.Unfenced);
         root.OpenStandalone();
 
         root.Tell(new TreeProtocol.Fenced(FenceLoss.LeaseGone), root.Tree());

@@ -107,7 +107,7 @@ public sealed class WriteTests
 
     [Theory]
     [InlineData(ReactorScope.Member)]
-    [InlineData(ReactorScope.Standalone)]
+    [InlineData(ReactorScope.Unfenced)]
     public async Task A_job_saves_its_position_while_its_process_drains(ReactorScope scope)
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>

@@ -13,7 +13,7 @@ public sealed class StateLoopFaultingTests
     [Theory]
     [InlineData(ReactorScope.Owner, 1)]
     [InlineData(ReactorScope.Member, 0)]
-    [InlineData(ReactorScope.Standalone, 0)]
+    [InlineData(ReactorScope.Unfenced, 0)]
     public void After_ten_ticks_that_threw_a_leader_gives_up_and_others_go_on(ReactorScope scope, int times)
     {
         var stand = new StateStand(scope: scope);
