@@ -24,15 +24,15 @@ public static class EmbeddedEtcdExtensions
     /// started.</para>
     /// </remarks>
     /// <param name="services">The container.</param>
-    /// <param name="dataDir">Where its data is kept. Null keeps it in memory, but only in Development and in tests:
-    /// anywhere else the host stops with AO-SRV-7001. See <see cref="AddInMemoryEtcd"/>.</param>
+    /// <param name="dataDir">Where its data is kept. Null keeps it in memory, but only in Development: anywhere else
+    /// the host stops with AO-SRV-7001. A test calls <see cref="AddInMemoryEtcd"/>.</param>
     /// <param name="configure">Changes its options.</param>
     public static IServiceCollection AddEmbeddedEtcd(
         this IServiceCollection services, string? dataDir = null, Action<EtcdServerOptions>? configure = null) =>
         Add(services, dataDir, (provider, options) =>
         {
             configure?.Invoke(options);
-            bool mayCreate = options.DataDir is not null || IsDevelopment(provider) || TestProcess.IsCurrent;
+            bool mayCreate = options.DataDir is not null || IsDevelopment(provider);
             return Private(provider, options, mayCreate);
         });
 

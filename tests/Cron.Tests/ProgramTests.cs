@@ -20,7 +20,7 @@ public sealed class ProgramTests : TestKit
     {
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Services.AddSingleton(Sys);
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddInMemoryEtcd();
         builder.Services.AddActorOrchestrator("cron", o => o
             .UseEmbeddedEtcd()
             .AddSchedule("tick", "* * * * * *", TellAsync));

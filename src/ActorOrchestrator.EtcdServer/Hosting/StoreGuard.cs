@@ -89,8 +89,8 @@ internal sealed class StoreGuard(EtcdServerOptions options, StorePlan plan)
     private static ServerException InMemory() => new(
         "AO-SRV-7001",
         "AddEmbeddedEtcd has no data folder, so all data would be lost when the process stops. That is the default "
-        + "only in Development and in tests. Call AddEmbeddedEtcd(\"data\") to keep the data, or AddInMemoryEtcd() if "
-        + "it may be lost.");
+        + "only in Development. Call AddEmbeddedEtcd(\"data\") to keep the data, or AddInMemoryEtcd() if it may be "
+        + "lost, as in a test.");
 
     private static string? FullPathOf(string? folder) =>
         string.IsNullOrEmpty(folder) ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));

@@ -30,7 +30,7 @@ internal sealed class App(IHost host) : IAsyncDisposable
         builder.Services.AddSingleton<Calls>().AddSingleton<ILoggerProvider, ReferenceTests.Lines>();
         if (store is null)
         {
-            builder.Services.AddEmbeddedEtcd();
+            builder.Services.AddInMemoryEtcd();
         }
 
         builder.Services.AddChangeCapture("default", o => configure(o.Configure(Connect)));

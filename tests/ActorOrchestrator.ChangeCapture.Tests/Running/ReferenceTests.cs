@@ -103,7 +103,7 @@ public sealed class ReferenceTests
     {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
-        builder.Services.AddRoutingCore().AddEmbeddedEtcd()
+        builder.Services.AddRoutingCore().AddInMemoryEtcd()
             .AddChangeCapture("default", o => o.UseEmbeddedEtcd().ConfineReferences(folder: null, ofCapture))
             .AddActorOrchestratorDashboard(o =>
             {

@@ -21,7 +21,7 @@ internal sealed class Rig : IAsyncDisposable
     private Rig(Action<ChangeCaptureOptions>? configure)
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddInMemoryEtcd();
         builder.Services.AddChangeCapture("default", capture =>
         {
             capture.UseEmbeddedEtcd().AddSink("memory", (_, _) => Consumer);

@@ -66,7 +66,7 @@ public sealed class RuleTests : IDisposable
         WebApplicationBuilder builder = Builder();
         builder.Services.AddOpenTelemetry()
             .WithMetrics(metrics => metrics.AddMeter("ActorOrchestrator").AddPrometheusExporter());
-        builder.Services.AddEmbeddedEtcd().AddActorOrchestrator("shop", o => o.UseEmbeddedEtcd()
+        builder.Services.AddInMemoryEtcd().AddActorOrchestrator("shop", o => o.UseEmbeddedEtcd()
             .AddSchedule("report", "0 0 1 1 *", (_, _) => Task.CompletedTask)
             .AddJobs<int>("endless", _ => throw new InvalidOperationException("boom"))
             .AddJobs<string, long>("limited", SaveAndFailAsync, jobs => jobs.MaxAttempts = 1));

@@ -171,7 +171,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
     {
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Logging.Services.AddLogging();
-        builder.Services.AddEmbeddedEtcd(configure: options => options.Name = "hosted");
+        builder.Services.AddInMemoryEtcd(options => options.Name = "hosted");
         using IHost host = builder.Build();
         Assert.Throws<InvalidOperationException>(() => host.Services.GetRequiredService<EtcdAddress>());
 
@@ -190,7 +190,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Services.Configure<HostOptions>(options => options.ServicesStopConcurrently = true)
-            .AddEmbeddedEtcd().AddSingleton<LastWords>().AddHostedService(all => all.GetRequiredService<LastWords>());
+            .AddInMemoryEtcd().AddSingleton<LastWords>().AddHostedService(all => all.GetRequiredService<LastWords>());
         using IHost host = builder.Build();
         await host.StartAsync();
 

@@ -197,7 +197,7 @@ public sealed class AkkaIdiomTests
         var other = (ExtendedActorSystem)ActorSystem.Create("other", Remote);
         other.ActorOf(Props.Create<Untyped>(), "adder");
         string far = $"{other.Provider.DefaultAddress}/user/adder";
-        using IHost host = Hosts.Build(services => services.AddEmbeddedEtcd().AddOrchestrators().AddAkka(
+        using IHost host = Hosts.Build(services => services.AddInMemoryEtcd().AddOrchestrators().AddAkka(
             "app", akka => akka.AddHocon(Remote, HoconAddMode.Prepend).WithOrchestrator("app", o => o.UseEmbeddedEtcd()
                 .AddJobProps<string>("relays", _ => Props.Create(() => new Relay(far)), jobs => jobs.Declare("a/ü", ""))
                 .AddMessage<Add>().AddMessage<Sum>())));

@@ -43,7 +43,7 @@ public sealed class AkkaSettingsTests
     {
         using IHost host = Hosts.Build(services =>
         {
-            services.AddEmbeddedEtcd();
+            services.AddInMemoryEtcd();
             services.AddAkka("app", akka => akka.AddHocon("akka.actor.serialize-creators = on", HoconAddMode.Prepend));
             services.AddActorOrchestrator("app", o => o.AddSingleton<Stasher>("one")
                 .UseEmbeddedEtcd().AddMessage<Add>().AddMessage<int>());

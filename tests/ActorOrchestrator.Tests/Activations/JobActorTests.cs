@@ -203,7 +203,7 @@ public sealed class JobActorTests
     [Fact]
     public async Task Kinds_with_one_type_of_value_are_found_by_their_names_in_an_application_of_Akka_Hosting()
     {
-        using IHost host = Hosts.Build(services => services.AddEmbeddedEtcd().AddOrchestrators().AddAkka(
+        using IHost host = Hosts.Build(services => services.AddInMemoryEtcd().AddOrchestrators().AddAkka(
             "app", akka => akka.WithOrchestrator("app", o => o.UseEmbeddedEtcd()
                 .AddJobs<Idle, string>("red").AddJobs<Idle, string>("blue"))));
         await host.StartAsync();

@@ -26,7 +26,7 @@ public sealed class HangTests : IDisposable
     {
         using IHost host = Hosts.Build(services =>
         {
-            services.AddEmbeddedEtcd();
+            services.AddInMemoryEtcd();
             foreach (string name in (string[])["a", "b"])
             {
                 services.AddActorOrchestrator(name, o => o.UseEmbeddedEtcd().AddReactor(

@@ -24,7 +24,7 @@ public sealed class LeadingHostTests
     {
         using IHost host = Hosts.Build(services =>
         {
-            services.AddEmbeddedEtcd();
+            services.AddInMemoryEtcd();
             services.AddAkka("app", akka => akka
                 .AddHocon("akka.actor { serialize-messages = on, serialize-creators = on }", HoconAddMode.Prepend)
                 .WithActors((system, _) => system.EventStream.Subscribe(

@@ -39,7 +39,7 @@ public sealed class ReactorStartTests
     {
         var made = new List<Counted>();
         var ticked = new TaskCompletionSource<Counted>(TaskCreationOptions.RunContinuationsAsynchronously);
-        using IHost host = Hosts.Build(services => services.AddEmbeddedEtcd().AddActorOrchestrator("a", o => o
+        using IHost host = Hosts.Build(services => services.AddInMemoryEtcd().AddActorOrchestrator("a", o => o
             .UseEmbeddedEtcd().AddReactor("counted", Hosts.Prefix, () => new Counted(made, ticked))));
         await host.StartAsync().WaitAsync(Hosts.Long);
         Assert.Single(made);
@@ -89,7 +89,7 @@ public sealed class ReactorStartTests
     public async Task Each_tenure_has_a_scope_that_is_disposed_of_after_its_reactor()
     {
         var log = new ConcurrentQueue<string>();
-        using IHost host = Hosts.Build(services => services.AddEmbeddedEtcd().AddSingleton(log).AddScoped<Ledger>()
+        using IHost host = Hosts.Build(services => services.AddInMemoryEtcd().AddSingleton(log).AddScoped<Ledger>()
             .AddActorOrchestrator("a", o => o.UseEmbeddedEtcd().AddReactor<Bookkeeper>(Hosts.Prefix)));
         await host.StartAsync().WaitAsync(Hosts.Long);
         await RealTime.UntilAsync(() => log.Contains("tick"));

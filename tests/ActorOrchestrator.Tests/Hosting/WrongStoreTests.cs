@@ -225,7 +225,7 @@ public sealed class WrongStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task A_connection_string_does_not_lead_away_from_the_folder_of_AddEmbeddedEtcd()
+    public async Task A_connection_string_does_not_lead_away_from_the_folder_of_AddInMemoryEtcd()
     {
         await CreatePrivateStoreAsync();
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync();

@@ -18,7 +18,7 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
     private EmbeddedMigration(int capacity)
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Services.AddEmbeddedEtcd(configure: options =>
+        builder.Services.AddInMemoryEtcd(options =>
         {
             options.ListenClientUrls.Clear();
             options.ListenClientUrls.Add(new EtcdEndpoint("127.0.0.1", 0, Tls: false));
