@@ -1,3 +1,5 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
@@ -216,6 +218,21 @@ public sealed class DirectCallTests
         await test.WaitAsync(1);
 
         Assert.Equal((1, 1, 1), (await calls[0], await calls[1], _handled));
+    }
+
+    [Fact]
+    public async Task Offers_and_stored_calls_have_the_members_that_release_0_6_0_reads()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        await test.WaitAsync(1);
+        string offer = Assert.Single(test.Keys("plan/offer/")).Value.ToStringUtf8();
+        OrchestratorSetting setting = test.Cluster.Members[0].Process.Setting;
+        Envelope command = setting.Envelopes.Pack(setting.Options.Jobs[0], "a", new Length());
+
+        OutgoingMessage call = setting.Encoder.Command(command, id: null, test.Now, span: null, callers: []);
+
+        Assert.Contains("\"remembersIds\":true", offer, StringComparison.Ordinal);
+        Assert.Contains("\"wantsReplyType\":true", call.Value.ToStringUtf8(), StringComparison.Ordinal);
     }
 
     private async Task<EntityCluster> StartAsync(
