@@ -1,6 +1,5 @@
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Testing;
-using ActorOrchestrator.Tests.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -35,7 +34,7 @@ public sealed class StoreInMemoryTests
     public async Task TestHosts_replaces_the_store_of_a_program_in_any_environment()
     {
         await using var hosts = new TestHosts(services => services.AddEmbeddedEtcd()
-            .AddActorOrchestrator("app", o => Adder.AddTo(o.UseEmbeddedEtcd())));
+            .AddLeaderElection("app", o => o.UseEmbeddedEtcd()));
 
         await hosts.StartAsync("a");
 
