@@ -5,8 +5,8 @@ using ActorOrchestrator.Deployment.Tests.Outages;
 namespace ActorOrchestrator.Deployment.Tests.Access;
 
 /// <summary>
-/// Goal: the steps of docs/operate/upgrading.md take an open cluster of 0.5.0 to one that the secret protects, and the
-/// secret can then be replaced. Neither loses a row.
+/// Goal: a cluster of the last release is upgraded one process at a time, and its secret can then be replaced. Neither
+/// loses a row.
 /// Method: three members of the store and two nodes as processes, with a task and a feed on MariaDB under load.
 /// </summary>
 [Trait(Tier.Name, Tier.Extended)]
@@ -36,33 +36,36 @@ public sealed class SecretUpgradeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_cluster_of_the_last_release_gets_the_secret_under_load_and_then_another_one()
+    public async Task A_cluster_of_the_last_release_is_upgraded_under_load_and_then_gets_another_secret()
     {
-        string[] old = ["dotnet", await ReleasedProgram.V050.BuildToolAsync(Checkout.PathOf("src"))];
+        string[] old = ["dotnet", await ReleasedProgram.Last.BuildToolAsync(Checkout.PathOf("src"))];
         string[] current = [Site.Ao];
-        (_variables["DB"], _variables["AO_ENDPOINTS"]) = (_server.Password, EndpointsOf("http"));
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(i => StartMemberAsync(old, i, "http")));
-        await RestartNodesAsync(old);
+        _variables["DB"] = _server.Password;
+        _variables["AO_ENDPOINTS"] = string.Join(',', _ports[..3].Select(port => $"https://127.0.0.1:{port}"));
+        _variables["AO_SECRET_KEY_FILE"] = _secret.Path;
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(i => StartMemberAsync(old, i)));
+        await RestartNodeAsync(old, "n0");
+        await RestartNodeAsync(old, "n1");
         await CreateWorkAsync(old);
         await using var writers = new Writers(async name =>
         {
             await _server.ExecuteAsync($"INSERT INTO shop.t VALUES ('{name}')");
             return true;
         });
-        Assert.Contains(_server.Password, await RunAsync(old, "kv", "get", "/dm/", "--prefix", "-o", "plain"));
 
-        _variables["AO_SECRET_KEY_FILE"] = _secret.Path;
-        await RestartNodesAsync(old);
-        await RestartMembersAsync("http");
-        _variables["AO_ENDPOINTS"] = $"{EndpointsOf("http")},{EndpointsOf("https")}";
-        await RestartNodesAsync(current);
-        await RestartMembersAsync("https", "--insecure");
-        _variables["AO_ENDPOINTS"] = EndpointsOf("https");
-        await RestartMembersAsync("https");
-        await RestartNodesAsync(current);
+        for (int i = 0; i < 3; i++)
+        {
+            await StartMemberAsync(current, i);
+            await writers.MoreAsync(Rows);
+        }
+
+        foreach (string node in (string[])["n0", "n1"])
+        {
+            await RestartNodeAsync(current, node);
+            await writers.MoreAsync(Rows);
+        }
 
         Assert.DoesNotContain(_server.Password, await RunAsync(current, "kv", "get", "/", "--prefix", "-o", "plain"));
-        Assert.DoesNotContain("http:", await RunAsync(current, "store", "member", "list", "-o", "json"));
         Assert.Equal(["nothing", "nothing"], await Stranger.SurveyAsync(_running["m0"].Id));
         foreach (string step in (string[])["12", "21", "2"])
         {
@@ -78,42 +81,24 @@ public sealed class SecretUpgradeTests : IAsyncLifetime
                 .Order(StringComparer.Ordinal)));
         await RealTime.Eventually(() => Assert.Empty(written.Except(NamesInSink(), StringComparer.Ordinal)));
         Assert.Equal("[]", await RunAsync(current, "status", "--alerts", "-o", "json"));
-
-        async Task RestartMembersAsync(string scheme, params string[] flags)
-        {
-            for (int i = 0; i < 3; i++)
-            {
-                await StartMemberAsync(current, i, scheme, flags);
-                await writers.MoreAsync(Rows);
-            }
-        }
     }
-
-    private string EndpointsOf(string scheme) =>
-        string.Join(',', _ports[..3].Select(port => $"{scheme}://127.0.0.1:{port}"));
 
     private IEnumerable<string> NamesInSink() => Directory.GetFiles($"{_folder}/out", "*.jsonl")
         .SelectMany(file => File.ReadAllText(file).Split('\n').SkipLast(1))
         .Select(line => $"{JsonNode.Parse(line)!["after"]?["name"]}");
 
-    private Task StartMemberAsync(string[] ao, int index, string scheme, params string[] flags)
+    private Task StartMemberAsync(string[] ao, int index)
     {
-        string cluster = string.Join(',', _ports[3..].Select((port, i) => $"m{i}={scheme}://127.0.0.1:{port}"));
+        string cluster = string.Join(',', _ports[3..].Select((port, i) => $"m{i}=https://127.0.0.1:{port}"));
         return RestartAsync($"m{index}", "ready to serve",
         [
             .. ao, "etcd", $"--name=m{index}", $"--data-dir={_folder}/m{index}", $"--initial-cluster={cluster}",
-            $"--listen-client-urls={scheme}://127.0.0.1:{_ports[index]}", .. flags,
+            $"--listen-client-urls=https://127.0.0.1:{_ports[index]}",
         ]);
     }
 
-    private async Task RestartNodesAsync(string[] ao)
-    {
-        foreach (string name in (string[])["n0", "n1"])
-        {
-            await RestartAsync(
-                name, "Ready at", [.. ao, "node", "--name", name, "--with", "dm,cdc", "--data", _folder]);
-        }
-    }
+    private Task RestartNodeAsync(string[] ao, string name) =>
+        RestartAsync(name, "Ready at", [.. ao, "node", "--name", name, "--with", "dm,cdc", "--data", _folder]);
 
     private async Task RestartAsync(string name, string readiness, string[] command)
     {

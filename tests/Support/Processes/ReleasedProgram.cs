@@ -1,30 +1,32 @@
 namespace ActorOrchestrator.TestSupport;
 
 /// <summary>Builds programs against an earlier release, which it takes from the Git history.</summary>
+/// <remarks>All programs of a release share one folder in the user's cache, so each of its projects is compiled once.
+/// </remarks>
 public sealed class ReleasedProgram
 {
-    // That of all releases so far.
-    private const string Framework = "net10.0";
-
     private static readonly TimeSpan LockRetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(10);
 
     private readonly string _commit;
+    private readonly string _framework;
     private readonly string _folder;
 
-    private ReleasedProgram(string version, string commit)
+    private ReleasedProgram(string version, string commit, string framework)
     {
         string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         Version = version;
         _commit = commit;
-        _folder = Path.Combine(home, ".cache", "actororchestrator", $"release-{version}");
+        _framework = framework;
+        _folder = Path.Combine(home, ".cache", "actororchestrator", $"release-{commit}");
     }
 
-    public static ReleasedProgram V030 { get; } = new("0.3.0", "e2013f2");
+    public static ReleasedProgram V030 { get; } = new("0.3.0", "e2013f2", "net10.0");
 
-    public static ReleasedProgram V040 { get; } = new("0.4.0", "de188427");
+    public static ReleasedProgram V040 { get; } = new("0.4.0", "de188427", "net10.0");
 
-    public static ReleasedProgram V050 { get; } = new("0.5.0", "b894e681");
+    /// <summary>The only release that may run beside this one.</summary>
+    public static ReleasedProgram Last { get; } = new("0.6.0", "84333310", "net11.0");
 
     public string Version { get; }
 
@@ -51,7 +53,7 @@ public sealed class ReleasedProgram
         string inputs = string.Concat(files.Values);
         if (File.Exists(stamp) && inputs.Equals(await File.ReadAllTextAsync(stamp), StringComparison.Ordinal))
         {
-            return BuildTools.AssemblyOf(folder, Framework);
+            return BuildTools.AssemblyOf(folder, _framework);
         }
 
         Directory.CreateDirectory(folder).Delete(recursive: true);
@@ -61,7 +63,7 @@ public sealed class ReleasedProgram
             await File.WriteAllTextAsync(Path.Combine(folder, name), text);
         }
 
-        string assembly = await BuildTools.BuildAsync(folder, Framework);
+        string assembly = await BuildTools.BuildAsync(folder, _framework);
         await File.WriteAllTextAsync(stamp, inputs);
         return assembly;
     }
@@ -74,10 +76,10 @@ public sealed class ReleasedProgram
         await using FileStream buildLock = await LockAsync();
         await UnpackAsync(inCheckout);
         string project = Path.Combine(_folder, "src", "ActorOrchestrator.Cli");
-        string tool = Path.Combine(project, "bin", "Release", Framework, "ao.dll");
+        string tool = Path.Combine(project, "bin", "Release", _framework, "ao.dll");
         if (!File.Exists(tool))
         {
-            await BuildTools.BuildAsync(project, Framework);
+            await BuildTools.BuildAsync(project, _framework);
         }
 
         return tool;
@@ -91,7 +93,6 @@ public sealed class ReleasedProgram
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
                 <UsesAkka>true</UsesAkka>
-                <GenerateDocumentationFile>false</GenerateDocumentationFile>
               </PropertyGroup>
               <ItemGroup>
                 <ProjectReference Include="{references}" />
@@ -99,6 +100,21 @@ public sealed class ReleasedProgram
               </ItemGroup>
             </Project>
             """;
+    }
+
+    private static async Task SimplifyBuildAsync(string sources)
+    {
+        // The machine need not have the release's own SDK and runtime, and a newer SDK has new warnings.
+        File.Delete(Path.Combine(sources, "global.json"));
+        await File.WriteAllTextAsync(
+            Path.Combine(sources, "Directory.Build.rsp"),
+            "-p:RollForward=Major -p:TreatWarningsAsErrors=false -p:GenerateDocumentationFile=false");
+
+        // No test opens the web page of an earlier release, and building it would install its npm packages.
+        foreach (string targets in Directory.GetFiles(sources, "Page.targets", SearchOption.AllDirectories))
+        {
+            await File.WriteAllTextAsync(targets, "<Project />");
+        }
     }
 
     // All test runs of a user share the release's folder, and --repeat starts two runs at once.
@@ -120,19 +136,11 @@ public sealed class ReleasedProgram
 
     private async Task UnpackAsync(string inCheckout)
     {
-        if (!Directory.Exists(_folder))
+        if (Directory.Exists(_folder))
         {
-            await ExtractAsync(inCheckout);
+            return;
         }
 
-        // The machine need not have the release's own SDK and runtime, and a newer SDK has new warnings.
-        File.Delete(Path.Combine(_folder, "global.json"));
-        await File.WriteAllTextAsync(
-            Path.Combine(_folder, "Directory.Build.rsp"), "-p:RollForward=Major -p:TreatWarningsAsErrors=false");
-    }
-
-    private async Task ExtractAsync(string inCheckout)
-    {
         // Under another name until it is complete, so that an interrupted run leaves no half of a release.
         string partial = Directory.CreateDirectory($"{_folder}.{Environment.ProcessId}").FullName;
         string archive = Path.Combine(partial, "sources.tar");
@@ -151,6 +159,7 @@ public sealed class ReleasedProgram
 
         await BuildTools.RunAsync(partial, "tar", "-xf", archive);
         File.Delete(archive);
+        await SimplifyBuildAsync(partial);
         Directory.Move(partial, _folder);
     }
 }

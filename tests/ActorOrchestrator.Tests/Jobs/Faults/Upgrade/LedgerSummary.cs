@@ -7,7 +7,7 @@ internal sealed class LedgerSummary(string folder)
     private readonly Lock _gate = new();
     private readonly WitnessReader _reader = new(folder);
     private readonly HashSet<string> _jobsThatSaved = new(StringComparer.Ordinal);
-    private readonly List<(string Release, Entry Entry)> _commands = [];
+    private readonly List<(Traffic Traffic, string Release, Entry Entry)> _commands = [];
     private int _processed;
     private int _backlog;
 
@@ -31,8 +31,8 @@ internal sealed class LedgerSummary(string folder)
         }
     }
 
-    /// <summary>The oldest and the newest command that the other release has sent after a time, if any.</summary>
-    public Entry[] OldestAndNewestCommand(string ownRelease, TimeSpan since)
+    /// <summary>The oldest and the newest item that the other release has sent after a time, if any.</summary>
+    public Entry[] OldestAndNewest(Traffic traffic, string ownRelease, TimeSpan since)
     {
         lock (_gate)
         {
@@ -40,7 +40,8 @@ internal sealed class LedgerSummary(string folder)
             Entry[] commands =
             [
                 .. from command in _commands
-                   where command.Entry.At > since && !ownRelease.Equals(command.Release, StringComparison.Ordinal)
+                   where command.Traffic == traffic && command.Entry.At > since
+                   where !ownRelease.Equals(command.Release, StringComparison.Ordinal)
                    select command.Entry,
             ];
             return commands is [] ? [] : [commands.MinBy(entry => entry.At)!, commands.MaxBy(entry => entry.At)!];
@@ -67,14 +68,15 @@ internal sealed class LedgerSummary(string folder)
     private void AddItem(Entry entry)
     {
         Traffic traffic = Item.TrafficOf(entry.Sender);
-        if (traffic is Traffic.Command or Traffic.CommandOfSave or Traffic.Reminder)
+        if (traffic is Traffic.Command or Traffic.CommandOfSave or Traffic.Reminder
+            or Traffic.EntityCall or Traffic.EntityCommand)
         {
             _backlog += entry.Act is Act.Confirmed ? 1 : -1;
         }
 
-        if (traffic is Traffic.Command && entry.Act is Act.Confirmed)
+        if (traffic is Traffic.Command or Traffic.EntityCall && entry.Act is Act.Confirmed)
         {
-            _commands.Add((UpgradeLedger.ReleaseOf(entry.Process), entry));
+            _commands.Add((traffic, UpgradeLedger.ReleaseOf(entry.Process), entry));
         }
     }
 }

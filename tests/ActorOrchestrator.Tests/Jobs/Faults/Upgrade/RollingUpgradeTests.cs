@@ -14,7 +14,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     private static readonly string[] Members = ["m1", "m2", "m3"];
 
     [UnixFact]
-    public async Task A_cluster_of_0_5_0_is_upgraded_and_rolled_back_without_losing_or_repeating_anything()
+    public async Task The_last_release_is_upgraded_and_rolled_back_without_losing_or_repeating_anything()
     {
         string releasedProgram = await BuildReleaseAsync();
         var ledger = new UpgradeLedger(Directory.CreateTempSubdirectory("ao-upgrade-").FullName);
@@ -32,6 +32,10 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
 
         // A deploy prefers its new processes. The pin lets the outgoing release own a job until its last process stops.
         await jobs.MoveAsync(UpgradeNode.Kind, UpgradeNode.Jobs[0], Members[^1]);
+
+        // While the releases are mixed, the first and the last member differ. So each release runs a partition.
+        await jobs.MoveAsync(UpgradeEntity.Kind, "0", Members[0]);
+        await jobs.MoveAsync(UpgradeEntity.Kind, "1", Members[^1]);
 
         await DeployAsync(cluster, ledger, from: Released, to: Current);
         await SpreadClaimsAsync(jobs, client);
@@ -51,6 +55,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         Assert.Empty(UpgradeAudit.Unmatched(all));
         Assert.Empty(UpgradeAudit.DuplicatedOrReordered(all));
         Assert.Empty(UpgradeAudit.BrokenCheckpoints(all));
+        Assert.Empty(UpgradeAudit.BrokenStates(all));
         IEnumerable<Entry> received = all.Where(entry => entry.Act is Act.Received);
         output.WriteLine($"Received: {JobFaultTests.Counts(received.Select(entry => Item.TrafficOf(entry.Sender)))}");
         Directory.Delete(ledger.Folder, recursive: true);

@@ -12,6 +12,12 @@ internal enum Traffic
     CommandOfSchedule,
     Reminder,
     ReminderOfSave,
+
+    /// <summary>A call to an entity, which forwards the item.</summary>
+    EntityCall,
+
+    /// <summary>An enqueued command to an entity, which forwards the item.</summary>
+    EntityCommand,
 }
 
 /// <summary>The payload of all traffic. The numbers of one stream to one job increase.</summary>

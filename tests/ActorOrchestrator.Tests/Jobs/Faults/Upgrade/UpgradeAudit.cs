@@ -9,7 +9,10 @@ internal static class UpgradeAudit
         [Traffic.Message, Traffic.Command, Traffic.CommandOfSave, Traffic.Reminder];
 
     private static readonly Traffic[] ReceivedInEveryStage =
-        [.. SentToAllOwners, Traffic.CommandOfSchedule, Traffic.ReminderOfSave];
+    [
+        .. SentToAllOwners, Traffic.CommandOfSchedule, Traffic.ReminderOfSave, Traffic.EntityCall,
+        Traffic.EntityCommand,
+    ];
 
     public static IEnumerable<string> DuplicatedOrReordered(Entry[] entries) =>
         from stream in entries.Where(entry => entry.Act is Act.Received).GroupBy(entry => (entry.Job, entry.Sender))
@@ -23,6 +26,15 @@ internal static class UpgradeAudit
         from pair in job.Zip(job.Skip(1))
         where pair.Second.Number != pair.First.Number + 1
         select $"{pair.Second.Process} saved checkpoint {pair.Second.Number} of {job.Key} after {pair.First.Number}";
+
+    /// <summary>Finds an entity that has not continued from its last state: its replies count its calls from 1.
+    /// </summary>
+    public static IEnumerable<string> BrokenStates(Entry[] entries) =>
+        from entity in entries.Where(entry => entry.Act is Act.Answered)
+            .GroupBy(entry => entry.Job, StringComparer.Ordinal)
+        from reply in entity.OrderBy(entry => entry.Number).Index()
+        where reply.Item.Number != reply.Index + 1
+        select $"{reply.Item.Sender} counted call {reply.Index + 1} of {entity.Key} as {reply.Item.Number}";
 
     public static IEnumerable<string> Unmatched(Entry[] entries)
     {
@@ -39,7 +51,8 @@ internal static class UpgradeAudit
         .Select(process => $"an entry '{act}' of {process}");
 
     /// <summary>A stage has made progress when every job has received every kind of traffic, and every process has
-    /// reached owners of every running release. Only items that were also sent in this stage count.</summary>
+    /// reached jobs and entities on every running release. Only items that were also sent in this stage count.
+    /// </summary>
     public static IEnumerable<string> MissingProgress(Entry[] stage, string[] processes)
     {
         Arrival[] arrivals =
@@ -51,6 +64,8 @@ internal static class UpgradeAudit
         var reachedJobs = arrivals.Select(arrival => (arrival.Traffic, arrival.Job)).ToHashSet();
         var routes = arrivals.Select(arrival => RouteOf(arrival.Traffic, arrival.Sender, arrival.Owner))
             .ToHashSet(StringComparer.Ordinal);
+        var replies = stage.Where(entry => entry.Act is Act.Answered)
+            .Select(entry => (Caller: entry.Process, Release: UpgradeLedger.ReleaseOf(entry.Sender))).ToHashSet();
         return
         [
             .. from traffic in ReceivedInEveryStage
@@ -63,6 +78,10 @@ internal static class UpgradeAudit
                let route = RouteOf(traffic, sender, owner)
                where !routes.Contains(route)
                select route,
+            .. from caller in processes
+               from release in processes.Select(UpgradeLedger.ReleaseOf)
+               where !replies.Contains((caller, release))
+               select $"a reply to {caller} from an entity on {release}",
         ];
     }
 

@@ -23,11 +23,12 @@ internal sealed class UpgradeCluster(ServerProcess etcd, UpgradeLedger ledger, s
         string folder = Checkout.PathOf("tests/ActorOrchestrator.Tests/Jobs/Faults");
         string[] files =
         [
-            "Entry.cs", "Witness.cs", "WitnessReader.cs", "Upgrade/LedgerSummary.cs",
-            "Upgrade/Traffic.cs", "Upgrade/UpgradeActor.cs", "Upgrade/UpgradeLedger.cs", "Upgrade/UpgradeNode.cs",
+            "Entry.cs", "Witness.cs", "WitnessReader.cs", "Upgrade/LedgerSummary.cs", "Upgrade/Traffic.cs",
+            "Upgrade/UpgradeActor.cs", "Upgrade/UpgradeEntity.cs", "Upgrade/UpgradeLedger.cs",
+            "Upgrade/UpgradeNode.cs",
         ];
         string[] sources = [.. files.Select(file => Path.Combine(folder, file))];
-        return ReleasedProgram.V050.BuildAsync(typeof(UpgradeNode), sources);
+        return ReleasedProgram.Last.BuildAsync(typeof(UpgradeNode), sources);
     }
 
     public void Start(string member, string release)

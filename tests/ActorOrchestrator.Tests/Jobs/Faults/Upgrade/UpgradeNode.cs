@@ -4,13 +4,13 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Tests.Jobs.Faults.Upgrade;
 
-/// <summary>The program that is upgraded. It runs jobs and a schedule at the default settings, and sends to all jobs.
+/// <summary>The program that is upgraded. It runs jobs, entities and a schedule, and sends to all jobs and entities.
 /// </summary>
 /// <remarks>It is also compiled against the last release, so it uses only the public API of that release. No call may
 /// fail during a graceful deploy: an exception ends the process, which fails the test.</remarks>
 internal sealed class UpgradeNode(
-    IJobs<int> jobs, IOrchestrator orchestrator, IHostApplicationLifetime lifetime, Witness witness,
-    UpgradeLedger ledger, LedgerSummary summary)
+    IJobs<int> jobs, IEntities<CallCount> entities, IOrchestrator orchestrator, IHostApplicationLifetime lifetime,
+    Witness witness, UpgradeLedger ledger, LedgerSummary summary)
 {
     public const string Kind = "recorders";
 
@@ -28,7 +28,7 @@ internal sealed class UpgradeNode(
 
     /// <param name="args">The endpoint of etcd, the ledger's folder, the name of the process, and its member id.
     /// </param>
-    /// <param name="configure">Sets what the last release does not have.</param>
+    /// <param name="configure">Sets what the public API of the last release does not have.</param>
     public static async Task RunAsync(string[] args, Action<OrchestratorOptions>? configure = null)
     {
         var ledger = new UpgradeLedger(args[1]);
@@ -41,6 +41,8 @@ internal sealed class UpgradeNode(
         {
             o.MemberId = args[3];
             o.UseEtcd(args[0]).AddJobs<UpgradeActor, int, long>(Kind).AddMessage<Item>().AddMessage<Request>();
+            o.AddEntities<UpgradeEntity, CallCount>(
+                UpgradeEntity.Kind, kind => kind.Partitions = UpgradeEntity.Partitions);
             o.AddSchedule<Tick>(Schedule, "* * * * * *");
             configure?.Invoke(o);
         });
@@ -67,6 +69,7 @@ internal sealed class UpgradeNode(
         {
             loops.Add(LoopAsync(round => SendMessagesAsync(job, round)));
             loops.Add(LoopAsync(round => SendCommandAndReminderAsync(job, round)));
+            loops.Add(LoopAsync(round => SendThroughEntityAsync(job, round)));
         }
 
         // Task.WhenAll would hide a failure until the other loops have ended.
@@ -126,12 +129,35 @@ internal sealed class UpgradeNode(
         Confirm(job, reminder);
     }
 
+    private async Task SendThroughEntityAsync(string job, long round)
+    {
+        if (summary.CountBacklog() >= MaxBacklog)
+        {
+            return;
+        }
+
+        var command = Item.Of(Traffic.EntityCommand, witness.Process, round);
+        await entities[job].EnqueueAsync(new ForwardCommand(command), IdOf(command));
+        Confirm(job, command);
+
+        var call = Item.Of(Traffic.EntityCall, witness.Process, round);
+        Receipt receipt = await CallAsync(job, call);
+        witness.Write(Act.Answered, job, receipt.Calls, receipt.Owner);
+        Confirm(job, call);
+    }
+
     // Of the other release's commands, the oldest has long been applied, and the newest may still be in its inbox.
     private async Task RepeatCommandsAsync()
     {
         string release = UpgradeLedger.ReleaseOf(witness.Process);
         TimeSpan since = Witness.Now - MaxAgeOfRepeatedId;
-        foreach (Entry entry in summary.OldestAndNewestCommand(release, since))
+        foreach (Entry entry in summary.OldestAndNewest(Traffic.EntityCall, release, since))
+        {
+            // If the entity applies it again, its job records a duplicate.
+            await CallAsync(entry.Job, new Item(entry.Sender, entry.Number));
+        }
+
+        foreach (Entry entry in summary.OldestAndNewest(Traffic.Command, release, since))
         {
             var command = new Item(entry.Sender, entry.Number);
             if (await EnqueueAsync(entry.Job, command))
@@ -153,8 +179,12 @@ internal sealed class UpgradeNode(
         return Task.CompletedTask;
     }
 
-    private Task<bool> EnqueueAsync(string job, Item command) =>
-        jobs.EnqueueAsync(job, command, id: $"{command.Stream}/{command.Number}");
+    private static string IdOf(Item item) => $"{item.Stream}/{item.Number}";
+
+    private Task<bool> EnqueueAsync(string job, Item command) => jobs.EnqueueAsync(job, command, IdOf(command));
+
+    private Task<Receipt> CallAsync(string entity, Item item) =>
+        entities[entity].CallAsync(new ForwardCall(item), IdOf(item));
 
     private void Confirm(string job, Item item) => witness.Write(Act.Confirmed, job, item.Number, item.Stream);
 
