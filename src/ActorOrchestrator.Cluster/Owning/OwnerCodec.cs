@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ActorOrchestrator.Reactors;
 using Google.Protobuf;
 using static ActorOrchestrator.OrchestratorProtocol;
 
@@ -25,11 +24,7 @@ internal static class OwnerCodec
 
     private static readonly JsonSerializerOptions Json = new()
     {
-        Converters =
-        {
-            new KeyConverter(), new TraceConverter(),
-            new JsonStringEnumConverter<ReactorScope>(EnumNamingPolicy.Instance), new JsonStringEnumConverter(),
-        },
+        Converters = { new KeyConverter(), new TraceConverter(), new JsonStringEnumConverter(new ReleasedNames()) },
         IgnoreReadOnlyProperties = true,
     };
 
@@ -63,6 +58,12 @@ internal static class OwnerCodec
             ? JsonSerializer.Deserialize(envelope.Body.AsSpan(), type, Json)
             : null)
         ?? throw new JsonException($"This version does not know the message {envelope.Kind}.");
+
+    // A node of release 0.6.0 cannot read a status that has a scope of another name.
+    private sealed class ReleasedNames : JsonNamingPolicy
+    {
+        public override string ConvertName(string name) => name is nameof(ReactorScope.Unfenced) ? "Standalone" : name;
+    }
 
     private sealed class KeyConverter : JsonConverter<EtcdKey>
     {

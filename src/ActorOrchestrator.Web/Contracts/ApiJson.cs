@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Reactors;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
@@ -67,5 +66,5 @@ internal sealed class SecondsConverter : JsonConverter<TimeSpan>
 }
 
 /// <summary>What is one of several is a word.</summary>
-internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(EnumNamingPolicy.Instance)
+internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(WordNamingPolicy.Instance)
     where T : struct, Enum;

@@ -56,7 +56,7 @@ public sealed class OwnerCodecTests
         var status = (OrchestratorStatus)OwnerCodec.Decode(new(0, nameof(OrchestratorStatus), [.. released]));
 
         Assert.Equal(ReactorScope.Unfenced, Assert.Single(status.Trees).Scope);
-        Assert.Contains("\"Scope\":\"standalone\"", Encoding.UTF8.GetString([.. OwnerCodec.Encode(status).Body]));
+        Assert.Contains("\"Scope\":\"Standalone\"", Encoding.UTF8.GetString([.. OwnerCodec.Encode(status).Body]));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Dashboard.Contracts;
 
@@ -27,6 +28,15 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         }
 
         Checkout.Is("src/ActorOrchestrator.Web/Page/src/api/types.ts", text.ToString());
+    }
+
+    [Fact]
+    public void An_unfenced_reactor_keeps_the_released_word_for_its_scope()
+    {
+        string json = JsonSerializer.Serialize(ReactorScope.Unfenced, ApiJson.Default.ReactorScope);
+
+        Assert.Equal("\"standalone\"", json);
+        Assert.Equal(ReactorScope.Unfenced, JsonSerializer.Deserialize(json, ApiJson.Default.ReactorScope));
     }
 
     [Fact]

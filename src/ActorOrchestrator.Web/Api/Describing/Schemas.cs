@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Reactors;
 
 namespace ActorOrchestrator.Dashboard.Api.Describing;
 
@@ -38,7 +37,7 @@ internal sealed class Schemas(ImmutableArray<IWebModule> modules)
         if (!Components.ContainsKey(name))
         {
             Components[name] = type.IsEnum
-                ? OneOf(Enum.GetNames(type).Select(EnumNamingPolicy.Instance.ConvertName))
+                ? OneOf(Enum.GetNames(type).Select(WordNamingPolicy.Instance.ConvertName))
                 : Record(ApiJson.ContractOf(type, modules));
         }
 
