@@ -31,20 +31,20 @@ internal sealed class LedgerSummary(string folder)
         }
     }
 
-    /// <summary>The oldest and the newest item that the other release has sent after a time, if any.</summary>
-    public Entry[] OldestAndNewest(Traffic traffic, string ownRelease, TimeSpan since)
+    /// <summary>The commands or calls that the other release has sent after a time, oldest first.</summary>
+    public Entry[] SentByOtherRelease(Traffic traffic, string ownRelease, TimeSpan since)
     {
         lock (_gate)
         {
             Refresh();
-            Entry[] commands =
+            return
             [
                 .. from command in _commands
                    where command.Traffic == traffic && command.Entry.At > since
                    where !ownRelease.Equals(command.Release, StringComparison.Ordinal)
+                   orderby command.Entry.At
                    select command.Entry,
             ];
-            return commands is [] ? [] : [commands.MinBy(entry => entry.At)!, commands.MaxBy(entry => entry.At)!];
         }
     }
 

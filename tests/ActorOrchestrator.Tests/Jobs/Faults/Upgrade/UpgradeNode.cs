@@ -64,7 +64,10 @@ internal sealed class UpgradeNode(
         }
 
         // The loops are separate, so that commands are still enqueued while messages wait for a job that moves.
-        List<Task> loops = [LoopAsync(_ => RepeatCommandsAsync()), LoopAsync(_ => RecordLeadershipAsync())];
+        List<Task> loops =
+        [
+            LoopAsync(_ => RepeatCommandsAsync()), LoopAsync(RepeatCallAsync), LoopAsync(_ => RecordLeadershipAsync()),
+        ];
         foreach (string job in Jobs)
         {
             loops.Add(LoopAsync(round => SendMessagesAsync(job, round)));
@@ -149,15 +152,9 @@ internal sealed class UpgradeNode(
     // Of the other release's commands, the oldest has long been applied, and the newest may still be in its inbox.
     private async Task RepeatCommandsAsync()
     {
-        string release = UpgradeLedger.ReleaseOf(witness.Process);
-        TimeSpan since = Witness.Now - MaxAgeOfRepeatedId;
-        foreach (Entry entry in summary.OldestAndNewest(Traffic.EntityCall, release, since))
-        {
-            // If the entity applies it again, its job records a duplicate.
-            await CallAsync(entry.Job, new Item(entry.Sender, entry.Number));
-        }
-
-        foreach (Entry entry in summary.OldestAndNewest(Traffic.Command, release, since))
+        Entry[] commands = SentByOtherRelease(Traffic.Command);
+        Entry[] oldestAndNewest = commands is [] ? [] : [commands[0], commands[^1]];
+        foreach (Entry entry in oldestAndNewest)
         {
             var command = new Item(entry.Sender, entry.Number);
             if (await EnqueueAsync(entry.Job, command))
@@ -168,6 +165,21 @@ internal sealed class UpgradeNode(
             witness.Write(Act.Repeated, entry.Job, command.Number, command.Stream);
         }
     }
+
+    // A stored call has a key for a minute, but only its partition's log knows the id of a direct one. So the rounds go
+    // through all calls. If the entity applies one again, its job records a duplicate.
+    private async Task RepeatCallAsync(long round)
+    {
+        Entry[] calls = SentByOtherRelease(Traffic.EntityCall);
+        if (calls is not [])
+        {
+            Entry call = calls[round % calls.Length];
+            await CallAsync(call.Job, new Item(call.Sender, call.Number));
+        }
+    }
+
+    private Entry[] SentByOtherRelease(Traffic traffic) =>
+        summary.SentByOtherRelease(traffic, UpgradeLedger.ReleaseOf(witness.Process), Witness.Now - MaxAgeOfRepeatedId);
 
     private Task RecordLeadershipAsync()
     {
