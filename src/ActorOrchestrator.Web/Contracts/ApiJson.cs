@@ -66,5 +66,5 @@ internal sealed class SecondsConverter : JsonConverter<TimeSpan>
 }
 
 /// <summary>What is one of several is a word.</summary>
-internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.CamelCase)
+internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(WordNamingPolicy.Instance)
     where T : struct, Enum;

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
@@ -219,16 +221,18 @@ public sealed class DirectCallTests
     }
 
     [Fact]
-    public async Task While_a_host_of_0_5_0_offers_the_kind_each_id_has_a_key_for_ten_minutes()
+    public async Task Offers_and_stored_calls_have_the_members_that_release_0_6_0_reads()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        test.Put("plan/offer/old", """{"kinds":{"logs":{"capacity":0,"labels":[]}},"draining":true}""");
         await test.WaitAsync(1);
+        string offer = Assert.Single(test.Keys("plan/offer/")).Value.ToStringUtf8();
+        OrchestratorSetting setting = test.Cluster.Members[0].Process.Setting;
+        Envelope command = setting.Envelopes.Pack(setting.Options.Jobs[0], "a", new Length());
 
-        test.Call("a", "1", id: "x");
-        await test.WaitAsync(590);
+        OutgoingMessage call = setting.Encoder.Command(command, id: null, test.Now, span: null, callers: []);
 
-        Assert.Single(test.Keys("seen/"));
+        Assert.Contains("\"remembersIds\":true", offer, StringComparison.Ordinal);
+        Assert.Contains("\"wantsReplyType\":true", call.Value.ToStringUtf8(), StringComparison.Ordinal);
     }
 
     private async Task<EntityCluster> StartAsync(

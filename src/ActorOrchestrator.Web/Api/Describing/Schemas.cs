@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Reflection;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 
@@ -38,7 +37,7 @@ internal sealed class Schemas(ImmutableArray<IWebModule> modules)
         if (!Components.ContainsKey(name))
         {
             Components[name] = type.IsEnum
-                ? OneOf(Enum.GetNames(type).Select(JsonNamingPolicy.CamelCase.ConvertName))
+                ? OneOf(Enum.GetNames(type).Select(WordNamingPolicy.Instance.ConvertName))
                 : Record(ApiJson.ContractOf(type, modules));
         }
 
