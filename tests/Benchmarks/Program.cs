@@ -52,9 +52,6 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)
 Console.WriteLine($"{Environment.ProcessorCount} cores, {RuntimeInformation.FrameworkDescription}");
 switch (args)
 {
-    case ["etcd-client"]:
-        await EtcdClientBenchmarks.RunAsync();
-        return 0;
     case ["transports"]:
         await TransportBenchmarks.RunAsync();
         return 0;
@@ -80,13 +77,10 @@ switch (args)
         return await SoakBenchmarks.RunAsync(rows);
     case ["wide", .. var groups]:
         return await WideBenchmarks.RunAsync(groups);
-    case ["store"]:
-        await StoreBenchmarks.RunAsync();
-        return 0;
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, jobs scale, "
+                + "run transports, or etcd-server, core, jobs, jobs durable, jobs scale, "
                 + "entities, migration, mysql, capture, soak or wide with their rows.");
         return 2;
 }

@@ -3,20 +3,15 @@ using Benchmarks.Etcd;
 
 namespace Benchmarks.Core;
 
-/// <summary>The orchestrator against its requirements (orchestrator.md Q1 to Q8), each beside its peer in the same run.
-/// </summary>
+/// <summary>The orchestrator, each row beside its peer in the same run.</summary>
 internal static class CoreBenchmarks
 {
     private static readonly Row[] Rows =
     [
-        new("sync", "Q1: the first tick on 200,000 keys of 256 bytes", SyncRow.RunAsync),
-        new("tick", "Q2: a tick without the user's code, in memory (processor time)", TickRow.RunAsync),
-        new("commit", "Q3: from tick to commit to tick", CommitRow.RunAsync),
-        new("conflict", "Q4: ten workers on one key", ConflictRow.RunAsync),
-        new("ingest", "Q5: events", IngestRow.RunAsync),
-        new("memory", "Q6: what 200,000 keys of 256 bytes weigh", MemoryRow.RunAsync),
-        new("failover", "Q7: from one leader to the next", FailoverRow.RunAsync),
-        new("idle", "Q8: a leader that has nothing to do", IdleRow.RunAsync),
+        new("sync", "the first tick on 200,000 keys of 256 bytes", SyncRow.RunAsync),
+        new("commit", "from tick to commit to tick", CommitRow.RunAsync),
+        new("failover", "from one leader to the next", FailoverRow.RunAsync),
+        new("idle", "a leader that has nothing to do", IdleRow.RunAsync),
         new("writes", "writes of an application, with etcd 2 ms away", CommandRows.WritesAsync),
         new("takeover", "a KeyReactor takes 200,000 keys over, with etcd 2 ms away", CommandRows.TakeOverAsync),
     ];

@@ -37,10 +37,6 @@ internal static class Rounds
         return [.. Enumerable.Range(0, all[0].Length).Select(i => Figure.Median(all.Select(figures => figures[i])))];
     }
 
-    /// <summary>The same for what waits for nobody.</summary>
-    public static double[] Medians(int most, Func<double[]> round) =>
-        MediansAsync(most, () => Task.FromResult(round())).GetAwaiter().GetResult();
-
     /// <summary>How long something takes, in milliseconds.</summary>
     public static async Task<double> MillisecondsAsync(Func<Task> work)
     {

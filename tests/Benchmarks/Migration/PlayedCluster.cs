@@ -74,9 +74,6 @@ internal sealed class PlayedCluster : IAsyncDisposable
         return Op.Put(family.At(id).Key.Bytes, ByteString.CopyFrom(bytes.WrittenSpan));
     }
 
-    public static RequestOp Delete<TId, T>(KeyFamily<TId, T> family, TId id)
-        where TId : notnull, ISpanParsable<TId> => Op.Delete(KeyRange.Single(family.At(id).Key.Bytes));
-
     /// <summary>What was put, with its id.</summary>
     public static IEnumerable<(TId Id, T Value)> Puts<TId, T>(KeyFamily<TId, T> family, IEnumerable<Event> events)
         where TId : notnull, ISpanParsable<TId>

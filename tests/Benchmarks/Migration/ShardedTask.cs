@@ -10,8 +10,6 @@ using static Benchmarks.Migration.PlayedCluster;
 namespace Benchmarks.Migration;
 
 /// <summary>A task whose tables all go to one, and what its workers write.</summary>
-/// <remarks>An acknowledgement is a pair of keys. Pairs stay together in a transaction, since an even number fits.
-/// </remarks>
 /// <param name="name">The task.</param>
 /// <param name="mode">How its DDLs are coordinated.</param>
 /// <param name="sources">The first sources of the cluster.</param>
@@ -72,25 +70,6 @@ internal sealed class ShardedTask(string name, ShardMode mode, int sources, int 
                 Keys.OptimistInfos, table,
                 new OptimistInfo(Target, position, before) { Ddls = [ddl], After = [after] }));
     }
-
-    /// <summary>Workers have done what they are told.</summary>
-    public IEnumerable<RequestOp> Obey(IReadOnlyList<Event> events) =>
-    [
-        .. from told in Puts(Keys.PessimistOperations, events)
-           where !told.Value.Done
-           from write in new[]
-           {
-               Put(Keys.PessimistOperations, told.Id, told.Value with { Done = true }),
-               Delete(Keys.PessimistInfos, told.Id),
-           }
-           select write,
-        .. from told in Puts(Keys.OptimistOperations, events)
-           where !told.Value.Done
-           from write in told.Value.Stage is ConflictStage.None
-               ? new[] { Put(Keys.OptimistOperations, told.Id, told.Value with { Done = true }), Registered(told.Id) }
-               : throw new InvalidOperationException($"{told.Id} was told {told.Value.Stage}: {told.Value.Message}")
-           select write,
-    ];
 
     private RequestOp Registered(ShardTableId table) =>
         Put(Keys.ShardTables, table, new ShardTableRecord(Target, _schema.ToSql("t")));

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
@@ -15,8 +14,8 @@ internal sealed class Spectator : IAsyncDisposable
         Over = ReadAsync(see);
     }
 
-    /// <summary>When it had seen enough, as a timestamp; fails if it cannot go on.</summary>
-    public Task<long> Over { get; }
+    /// <summary>Completes when it has seen enough; fails if it cannot go on.</summary>
+    public Task Over { get; }
 
     /// <summary>Begins with what is written from now on.</summary>
     /// <param name="etcd">The store.</param>
@@ -32,7 +31,7 @@ internal sealed class Spectator : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _watcher.DisposeAsync();
 
-    private async Task<long> ReadAsync(Func<IReadOnlyList<Event>, ValueTask<bool>> see)
+    private async Task ReadAsync(Func<IReadOnlyList<Event>, ValueTask<bool>> see)
     {
         await foreach (WatchBatch batch in _watcher.ReadAllAsync().ConfigureAwait(false))
         {
@@ -41,7 +40,5 @@ internal sealed class Spectator : IAsyncDisposable
                 break;
             }
         }
-
-        return Stopwatch.GetTimestamp();
     }
 }

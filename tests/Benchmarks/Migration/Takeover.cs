@@ -6,20 +6,17 @@ using static Benchmarks.Migration.PlayedCluster;
 
 namespace Benchmarks.Migration;
 
-/// <summary>Gives a cluster one new leader after the other.</summary>
+/// <summary>Gives a cluster a new leader.</summary>
 /// <param name="cluster">The cluster.</param>
-/// <param name="bound">Who serves what, and has to go on with it.</param>
+/// <param name="bound">Who serves what.</param>
 internal sealed class Takeover(PlayedCluster cluster, Dictionary<string, string> bound)
 {
-    /// <summary>How many sources a new leader has given to another worker.</summary>
-    public int Moved { get; private set; }
-
     /// <summary>Replaces the leader, while tables of some tasks wait for an answer.</summary>
     /// <param name="asking">The tasks.</param>
     /// <param name="answers">How many operations they get if nobody acts on them.</param>
-    /// <returns>What it takes until all workers have heard their bounds again, all tables have their answers, and
+    /// <returns>Completes when all workers have heard their bounds again, all tables have their answers, and
     /// commands are taken.</returns>
-    public async Task<double[]> RunAsync(ShardedTask[] asking, int answers)
+    public async Task RunAsync(ShardedTask[] asking, int answers)
     {
         await cluster.EndLeaderAsync().ConfigureAwait(false);
         await AskAsync(asking).ConfigureAwait(false);
@@ -29,20 +26,19 @@ internal sealed class Takeover(PlayedCluster cluster, Dictionary<string, string>
             foreach ((BoundId id, _) in Puts(Keys.Bounds, events))
             {
                 kicked.Add(id.Source);
-                Moved += bound[id.Source].Equals(id.Worker, StringComparison.Ordinal) ? 0 : 1;
             }
 
             answers -= Puts(Keys.PessimistOperations, events).Count() + Puts(Keys.OptimistOperations, events).Count();
             return ValueTask.FromResult(kicked.Count == bound.Count && answers <= 0);
         }).ConfigureAwait(false);
-        var cost = new Cost();
         cluster.Lead();
         MigrationReply reply = await new MigrationClient(cluster.Etcd)
             .AskAsync(new MigrationCommand.Unlock("none-db.t"), TimeSpan.FromMinutes(1)).ConfigureAwait(false);
         await all.Over.ConfigureAwait(false);
-        return reply is MigrationReply.Refused { Code: "AO-DDL-5002" }
-            ? cost.Until(Stopwatch.GetTimestamp())
-            : throw new InvalidOperationException($"{reply}");
+        if (reply is not MigrationReply.Refused { Code: "AO-DDL-5002" })
+        {
+            throw new InvalidOperationException($"{reply}");
+        }
     }
 
     // What the leader before was told and has answered is gone.

@@ -17,7 +17,7 @@ internal static class ServerBenchmarks
     public static async Task<int> RunAsync(string[] names)
     {
         Load[] all = [.. KeyLoads.All, .. LeaseLoads.All, .. WatchLoads.All];
-        string[] groups = [.. all.Select(load => load.Group).Distinct(StringComparer.Ordinal), "store", "members"];
+        string[] groups = [.. all.Select(load => load.Group).Distinct(StringComparer.Ordinal), "members"];
         string[] sizes = ["one", "three"], known = [.. groups, .. sizes];
         if (names.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
@@ -32,7 +32,6 @@ internal static class ServerBenchmarks
         if (IsWanted("one", sizes))
         {
             await CompareAsync(loads, members: 1, seed).ConfigureAwait(false);
-            await (IsWanted("store", groups) ? StoreRow.RunAsync(seed) : Task.CompletedTask).ConfigureAwait(false);
         }
 
         if (IsWanted("three", sizes))
