@@ -28,7 +28,7 @@ internal sealed class BusyKafkaRows(LocalServer source, CaptureNode node)
     public static async IAsyncEnumerable<Figure> RunAsync()
     {
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
-        await using CaptureNode node = await CaptureNode.StartAsync(DebeziumRows.CurrentTool, pair.Source);
+        await using CaptureNode node = await CaptureNode.StartAsync(pair.Source);
         var rows = new BusyKafkaRows(pair.Source, node);
         await rows.WarmUpAsync();
         IAsyncEnumerable<Figure> figures = rows.BacklogAsync(100, 300_000, isSkewed: false)

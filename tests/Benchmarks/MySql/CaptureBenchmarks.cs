@@ -29,7 +29,7 @@ internal static class CaptureBenchmarks
     [
         new("files", "a backlog as Debezium's JSON; peer: the decoder alone", _ => FilesAsync()),
         new("sinks", "other sinks and formats; peer: the decoder alone", _ => SinksAsync()),
-        new("cpu", "CPU time of ao node for each row to files; peer: release 0.3.0", _ => DebeziumRows.CpuAsync()),
+        new("cpu", "CPU time of ao node for each row to files", _ => DebeziumRows.CpuAsync()),
         new("kafka", "Debezium's settings to a mock broker with a round trip of 5 ms, then the rows of busy",
             _ => DebeziumRows.KafkaAsync().Concat(BusyKafkaRows.RunAsync())),
         new("busy", "many tables to three busy brokers; peer: a plain producer", _ => BusyKafkaRows.RunAsync()),

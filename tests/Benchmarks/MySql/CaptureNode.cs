@@ -6,16 +6,17 @@ using Benchmarks.Etcd;
 
 namespace Benchmarks.MySql;
 
-/// <summary>An <c>ao node</c> of any release with an etcd of its own. It runs one feed at a time.</summary>
+/// <summary>An <c>ao node</c> with an etcd of its own. It runs one feed at a time.</summary>
 internal sealed class CaptureNode : IAsyncDisposable
 {
     private readonly EtcdProcess _etcd;
     private readonly Process _process;
     private readonly LocalServer _source;
 
-    private CaptureNode(string tool, EtcdProcess etcd, LocalServer source, string[] flags)
+    private CaptureNode(EtcdProcess etcd, LocalServer source, string[] flags)
     {
         (_etcd, Etcd, _source) = (etcd, etcd.Client(), source);
+        string tool = Path.Combine(AppContext.BaseDirectory, "ao.dll");
         _process = Process.Start(new ProcessStartInfo(
             "dotnet", [tool, "node", .. flags, "--name", "n", "--endpoints", Endpoint])
         {
@@ -46,11 +47,10 @@ internal sealed class CaptureNode : IAsyncDisposable
         }
     }
 
-    /// <param name="tool">The path of ao.dll.</param>
     /// <param name="source">The server that its feeds read.</param>
     /// <param name="flags">Replace <c>--with cdc</c>.</param>
-    public static async Task<CaptureNode> StartAsync(string tool, LocalServer source, string[]? flags = null) =>
-        new(tool, await EtcdProcess.StartAsync(), source, flags ?? ["--with", "cdc"]);
+    public static async Task<CaptureNode> StartAsync(LocalServer source, string[]? flags = null) =>
+        new(await EtcdProcess.StartAsync(), source, flags ?? ["--with", "cdc"]);
 
     /// <summary>Runs a feed until its status counts all rows, and removes it.</summary>
     /// <returns>The node's CPU time for each row, in microseconds.</returns>

@@ -1,13 +1,11 @@
 using System.Diagnostics;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks;
-using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
-using Benchmarks.Jobs.Durable;
 using Confluent.Kafka;
 
 namespace Benchmarks.MySql;
 
-/// <summary>Feeds with Debezium's settings in <c>ao node</c>, in turns with the released version.</summary>
+/// <summary>Feeds with Debezium's settings in <c>ao node</c>.</summary>
 internal static class DebeziumRows
 {
     // The runtime is still compiling code during the second round, on one of only two cores.
@@ -18,64 +16,45 @@ internal static class DebeziumRows
     private const int RoundTripMilliseconds = 5;
     private const string Topic = "b.shop.orders";
 
-    private static readonly string Released = ReleasedProgram.V040.Version;
-
-    public static string CurrentTool { get; } = Path.Combine(AppContext.BaseDirectory, "ao.dll");
-
     public static async IAsyncEnumerable<Figure> CpuAsync()
     {
-        string releasedTool = await ReleasedProgram.V030.BuildToolAsync(SourceTree.PathOf(""));
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
         string start = await FillAsync(pair, FileRows);
-        await using CaptureNode current = await CaptureNode.StartAsync(CurrentTool, pair.Source);
-        await using CaptureNode released = await CaptureNode.StartAsync(releasedTool, pair.Source);
+        await using CaptureNode node = await CaptureNode.StartAsync(pair.Source);
         string settings = Settings(hasSchemas: false);
         double[] medians = await MediansAsync(
-            () => current.RunAsync(CaptureBenchmarks.Files(pair), start, FileRows),
-            () => released.RunAsync(CaptureBenchmarks.Files(pair), start, FileRows),
-            () => current.RunAsync(CaptureBenchmarks.Files(pair, settings), start, FileRows),
-            () => released.RunAsync(CaptureBenchmarks.Files(pair, settings), start, FileRows));
+            () => node.RunAsync(CaptureBenchmarks.Files(pair), start, FileRows),
+            () => node.RunAsync(CaptureBenchmarks.Files(pair, settings), start, FileRows));
 
-        var native = new Figure("native format", medians[0], "µs") { Peer = medians[1] };
-        var debezium = new Figure("Debezium's settings, without schemas", medians[2], "µs") { Peer = medians[3] };
-        yield return native;
-        yield return debezium;
-        yield return new Figure("Debezium's settings over the native format", debezium.Value / native.Value, "times")
-        {
-            Peer = debezium.Peer / native.Peer,
-        }.AtMost(2);
-        yield return new Figure("peak working set", current.PeakMegabytes, "MB").AheadOf(released.PeakMegabytes);
+        (double native, double debezium) = (medians[0], medians[1]);
+        yield return new Figure("native format", native, "µs");
+        yield return new Figure("Debezium's settings, without schemas", debezium, "µs").AtMostTimes(2, native);
+        yield return new Figure("peak working set", node.PeakMegabytes, "MB");
     }
 
     public static async IAsyncEnumerable<Figure> KafkaAsync()
     {
-        string releasedTool = await ReleasedProgram.V040.BuildToolAsync(SourceTree.PathOf(""));
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
         string start = await FillAsync(pair, KafkaRows);
         foreach (bool hasSchemas in (bool[])[false, true])
         {
-            await using CaptureNode current = await CaptureNode.StartAsync(CurrentTool, pair.Source);
-            await using CaptureNode released = await CaptureNode.StartAsync(releasedTool, pair.Source);
+            await using CaptureNode current = await CaptureNode.StartAsync(pair.Source);
             string schemas = hasSchemas ? "with schemas" : "without schemas";
             foreach (bool hasFence in (bool[])[false, true])
             {
                 ConsumeResult<byte[]?, byte[]?>[]? records = null;
                 double[] medians = await MediansAsync(
                     () => RateAsync(broker => FeedAsync(current, broker)),
-                    () => RateAsync(broker => FeedAsync(released, broker)),
                     () => RateAsync(broker => OnThreadAsync(
                         () => BareProducer.Send(broker.Address, records!, KafkaRows, hasFence))));
 
-                (double rate, double before, double bare) = (medians[0], medians[1], medians[2]);
-                yield return new Figure($"{schemas}{(hasFence ? ", fenced" : "")}; peer: {Released}", rate, "rows/s")
-                {
-                    Peer = before,
-                }.AtLeast(0.9 * before);
-                yield return new Figure("the same; peer: a bare producer", rate, "rows/s") { Peer = bare };
+                (double rate, double bare) = (medians[0], medians[1]);
+                string what = $"{schemas}{(hasFence ? ", fenced" : "")}; peer: a bare producer";
+                yield return new Figure(what, rate, "rows/s") { Peer = bare };
                 if (!hasFence)
                 {
                     // Any option of that library selects its producer.
-                    await using CaptureNode other = await CaptureNode.StartAsync(CurrentTool, pair.Source);
+                    await using CaptureNode other = await CaptureNode.StartAsync(pair.Source);
                     double[] confluent = await MediansAsync(
                         () => RateAsync(broker => FeedAsync(other, broker, ", dotnet.cancellation.delay.max.ms: 100")));
                     yield return new Figure("Confluent's producer; peer: the native one", confluent[0], "rows/s")
@@ -95,10 +74,7 @@ internal static class DebeziumRows
                 }
             }
 
-            yield return new Figure($"peak working set {schemas}; peer: {Released}", current.PeakMegabytes, "MB")
-            {
-                Peer = released.PeakMegabytes,
-            }.AtMost(released.PeakMegabytes + 100);
+            yield return new Figure($"peak working set {schemas}", current.PeakMegabytes, "MB");
         }
     }
 

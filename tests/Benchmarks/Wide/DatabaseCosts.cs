@@ -32,7 +32,7 @@ internal sealed class DatabaseCosts(ServerPair pair, CaptureNode node, int table
         await pair.RunAsync(tables, at => $"CREATE TABLE t{at} LIKE orders;INSERT t{at} SELECT * FROM orders");
         await pair.Source.ExecuteAsync($"CREATE TABLE shop.marks (id SERIAL);{pair.ResetLog}");
         string[] flags = ["--with", "dm,cdc", "--data", Path.Combine(pair.Source.Folder, "node")];
-        await using CaptureNode node = await CaptureNode.StartAsync(DebeziumRows.CurrentTool, pair.Source, flags);
+        await using CaptureNode node = await CaptureNode.StartAsync(pair.Source, flags);
         await foreach (ItemCost cost in measure(new DatabaseCosts(pair, node, tables)))
         {
             yield return cost;

@@ -20,7 +20,7 @@ internal static class DurableBenchmarks
             new("commands-recommended", "three members, TLS, a login; peer: root", _ => SpeedRows.RecommendedAsync()),
             .. OnBothStores("backlog", "100,000 commands wait; peer: 10,000", WaitingRows.BacklogAsync),
             .. OnBothStores("reminders", "100,000 reminders wait; peer: 10,000", WaitingRows.RemindersAsync),
-            .. OnBothStores("saves", "100 actors save without commands; peer: release 0.3.0", SavesRow.RunAsync),
+            .. OnBothStores("saves", "100 actors save without commands", SavesRow.RunAsync),
         ];
         return RowTable.RunAsync(rows, names, CoreBenchmarks.EtcdAsync);
     }

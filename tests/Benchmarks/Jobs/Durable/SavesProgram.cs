@@ -9,7 +9,6 @@ using Microsoft.Extensions.Hosting;
 namespace Benchmarks.Jobs.Durable;
 
 /// <summary>For each line of its input, 100 actors save for a second, and it prints their rate.</summary>
-/// <remarks>This file is also compiled alone against release 0.3.0, so it uses only the API of that release.</remarks>
 internal static class SavesProgram
 {
     public const string Verb = "saves-member";
