@@ -20,35 +20,26 @@ internal static class Store
         ByteString.CopyFromUtf8(prefix + number.ToString("0000000", CultureInfo.InvariantCulture));
 
     /// <summary>Writes so many keys.</summary>
-    public static Task FillAsync(IEtcdClient etcd, string prefix, int keys, int valueBytes, int seed) =>
-        WriteAsync(etcd, prefix, keys, valueBytes, seed, keys, Math.Min(OpsMax, (1 << 20) / Math.Max(1, valueBytes)));
-
-    /// <summary>Writes keys, and begins again until there were so many events.</summary>
-    /// <param name="ops">Events of a revision.</param>
-    /// <returns>The store's revision afterwards.</returns>
-    public static async Task<long> WriteAsync(
-        IEtcdClient etcd, string prefix, int keys, int valueBytes, int seed, int events, int ops)
+    public static async Task FillAsync(IEtcdClient etcd, string prefix, int keys, int valueBytes, int seed)
     {
+        int ops = Math.Min(OpsMax, (1 << 20) / Math.Max(1, valueBytes));
         byte[] value = new byte[valueBytes];
         new Random(seed).NextBytes(value);
         var shared = ByteString.CopyFrom(value);
         int next = -ops;
-        long last = 0;
         await Task.WhenAll(Enumerable.Range(0, Ways).Select(async _ =>
         {
-            while (Interlocked.Add(ref next, ops) is var first && first < events)
+            while (Interlocked.Add(ref next, ops) is var first && first < keys)
             {
                 var txn = new TxnRequest();
-                for (int i = first; i < Math.Min(first + ops, events); i++)
+                for (int i = first; i < Math.Min(first + ops, keys); i++)
                 {
-                    txn.Success.Add(Op.Put(Key(prefix, i % keys), shared));
+                    txn.Success.Add(Op.Put(Key(prefix, i), shared));
                 }
 
-                TxnResponse answer = await etcd.Kv.TxnAsync(txn, Slow).ConfigureAwait(false);
-                InterlockedMax(ref last, answer.Header.Revision);
+                await etcd.Kv.TxnAsync(txn, Slow).ConfigureAwait(false);
             }
         })).ConfigureAwait(false);
-        return last;
     }
 
     /// <summary>How often etcd has counted something, such as calls of a method.</summary>
@@ -67,14 +58,5 @@ internal static class Store
             .Where(line => line.StartsWith(counter + (label is null ? " " : "{"), StringComparison.Ordinal)
                 && (label is null || line.Contains($"\"{label}\"", StringComparison.Ordinal)))
             .Sum(line => double.Parse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture));
-    }
-
-    private static void InterlockedMax(ref long place, long value)
-    {
-        long seen = Volatile.Read(ref place);
-        while (value > seen && Interlocked.CompareExchange(ref place, value, seen) is var now && now != seen)
-        {
-            seen = now;
-        }
     }
 }
