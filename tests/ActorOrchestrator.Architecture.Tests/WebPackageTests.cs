@@ -19,7 +19,7 @@ public sealed class WebPackageTests
         string[] libraries = [.. manifest["libraries"]!.AsObject().Select(library => library.Key.Split('/')[0])];
 
         Assert.Contains("ActorOrchestrator.Web", libraries, StringComparer.Ordinal);
-        Assert.All(libraries, name => Assert.DoesNotMatch("MySql|DataMigration|ChangeCapture|YamlDotNet|Zstd", name));
+        Assert.All(libraries, name => Assert.DoesNotMatch("MySql|DataMigration|ChangeCapture|YamlDotNet", name));
     }
 
     [Fact]

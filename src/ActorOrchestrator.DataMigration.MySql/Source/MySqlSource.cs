@@ -211,7 +211,6 @@ internal sealed class MySqlSource(
                 await CloseLogAsync().ConfigureAwait(false);
             }
 
-            _copy?.Dispose();
             _copy = new CopyReader(Folder, CopyManifest.NewestFormat, job.ChunkAt, position);
             return;
         }
@@ -245,7 +244,7 @@ internal sealed class MySqlSource(
     private ValueTask CloseCopyAsync()
     {
         _log?.EndAt(long.MaxValue, place: null);
-        Interlocked.Exchange(ref _copy, null)?.Dispose();
+        _copy = null;
         return Interlocked.Exchange(ref _job, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 

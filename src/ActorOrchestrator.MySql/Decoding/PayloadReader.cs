@@ -1,5 +1,5 @@
+using System.IO.Compression;
 using ActorOrchestrator.MySql.Wire;
-using ZstdSharp;
 
 namespace ActorOrchestrator.MySql.Decoding;
 
@@ -9,16 +9,20 @@ internal sealed class PayloadReader : IDisposable
     private const int CompressionField = 2;
 
     private readonly byte[] _header = new byte[EventHeader.SizeBytes];
+    private readonly ReadOnlyMemoryStream _payload;
     private readonly Stream _stream;
     private readonly int _bytesMax;
 
     public PayloadReader(ByteReader body, int bytesMax)
     {
         _bytesMax = bytesMax;
-        _stream = Field(ref body, CompressionField) switch
+        long? compression = Field(ref body, CompressionField);
+        _payload = new ReadOnlyMemoryStream(body.Rest());
+        _stream = compression switch
         {
-            0 => new DecompressionStream(Zlib.StreamOf(body.Rest())),
-            255 => Zlib.StreamOf(body.Rest()),
+            // The decoder accepts windows of up to 128 MiB, which is what MySQL's highest level, 22, uses.
+            0 => new ZstandardStream(_payload, CompressionMode.Decompress),
+            255 => _payload,
             _ => throw new BinlogException(
                 BinlogErrorKind.Unsupported,
                 "A transaction has an unknown compression. Run SET GLOBAL binlog_transaction_compression = OFF."),
@@ -45,7 +49,11 @@ internal sealed class PayloadReader : IDisposable
             int read = _stream.ReadAtLeast(_header, _header.Length, throwOnEndOfStream: false);
             if (read == 0)
             {
-                return null;
+                // ZstandardStream ends without an error at bytes that do not start a frame, and leaves them unread.
+                // They may be a damaged frame, whose events would be lost.
+                return _payload.Position == _payload.Length
+                    ? null
+                    : throw BinlogException.Corrupt("a transaction cannot be decompressed");
             }
 
             var header = EventHeader.Read(new(_header.AsMemory(0, read)));
@@ -55,7 +63,7 @@ internal sealed class PayloadReader : IDisposable
             _stream.ReadExactly(body);
             return (header, body);
         }
-        catch (Exception error) when (error is ZstdException or EndOfStreamException)
+        catch (Exception error) when (error is InvalidDataException or IOException)
         {
             throw BinlogException.Corrupt("a transaction cannot be decompressed", error);
         }

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Runtime.InteropServices;
 
 namespace ActorOrchestrator.MySql.Wire;
 
@@ -22,9 +21,10 @@ internal static class Zlib
         byte[] result = length <= bytesMax
             ? new byte[length]
             : throw BinlogException.TooLarge("Decompressed data", length, bytesMax);
+        var compressed = new ReadOnlyMemoryStream(reader.Rest());
         using Stream stream = (header & 8) == 0
-            ? new ZLibStream(StreamOf(reader.Rest()), CompressionMode.Decompress)
-            : new DeflateStream(StreamOf(reader.Rest()), CompressionMode.Decompress);
+            ? new ZLibStream(compressed, CompressionMode.Decompress)
+            : new DeflateStream(compressed, CompressionMode.Decompress);
         try
         {
             stream.ReadExactly(result);
@@ -35,9 +35,4 @@ internal static class Zlib
             throw BinlogException.Corrupt("data cannot be decompressed", error);
         }
     }
-
-    public static MemoryStream StreamOf(ReadOnlyMemory<byte> bytes) =>
-        MemoryMarshal.TryGetArray(bytes, out ArraySegment<byte> part) && part.Array is { } array
-            ? new(array, part.Offset, part.Count, writable: false)
-            : new(bytes.ToArray());
 }

@@ -81,13 +81,15 @@ public sealed class SourceCopyContract(SourceServers servers)
         await subtask.AssertEqualAsync();
     }
 
-    [Fact]
-    public async Task A_copy_that_0_2_0_wrote_is_read_from_the_middle_of_a_block()
+    [Theory]
+    [InlineData("copy-1", "8814B3C73201FD7E")] // Written by 0.2.0.
+    [InlineData("copy-2", "7245EB678F50FB64")] // Written by 0.6.0, which compressed with ZstdSharp.
+    public async Task A_copy_that_a_release_wrote_is_read_from_the_middle_of_a_block(string fixture, string id)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
         string dump = Directory.CreateDirectory(Path.Combine(subtask.Folder, "dump")).FullName;
         string stored = Path.Combine(Checkout.Root, "tests/ActorOrchestrator.DataMigration.MySql.Tests/testdata");
-        foreach (string file in Directory.GetFiles(Path.Combine(stored, "copy-1")))
+        foreach (string file in Directory.GetFiles(Path.Combine(stored, fixture)))
         {
             File.Copy(file, Path.Combine(dump, Path.GetFileName(file)));
         }
@@ -95,7 +97,7 @@ public sealed class SourceCopyContract(SourceServers servers)
         await using var bare = new BareSource(subtask);
         LogEvent.Row second = Assert.Single(await bare.RowsAsync(SourcePart.Copy, new LogPosition("copy", 1), 1));
 
-        Assert.Equal("8814B3C73201FD7E", (await bare.Source.FindCopyAsync(default))?.Id);
+        Assert.Equal(id, (await bare.Source.FindCopyAsync(default))?.Id);
         Assert.Equal(
             """2 "é\"\u000a2" {"$b64":"yB5yjZ1ML2NvBn+JzBSGLA=="} 2.29 0.6666667 "ä" 2""",
             $"{string.Join(' ', second.Values!.Value.Values)} {second.End.Offset}");

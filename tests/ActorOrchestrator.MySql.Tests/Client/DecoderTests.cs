@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.IO.Hashing;
 using System.Text;
 using ActorOrchestrator.MySql.Connecting;
@@ -32,10 +33,7 @@ public sealed class DecoderTests
     [Fact]
     public void Any_damaged_byte_gives_values_or_an_error_with_a_kind()
     {
-        using var zstd = new ZstdSharp.Compressor();
-        byte[] inner = Frame(Bytes(Insert))[..^4];
-        inner[9] -= 4;
-        byte[][] events = [.. new[] { Begin, Query, Map, Patch }.Select(Bytes), [40, 2, 1, 0, 0, .. zstd.Wrap(inner)]];
+        byte[][] events = [.. new[] { Begin, Query, Map, Patch }.Select(Bytes), Payload(Compress(Inner(Insert)))];
         Assert.Equal(2, Decode(events.Select(one => Frame(one))).Images().Count());
         HashSet<BinlogErrorKind> kinds = [];
 
@@ -57,6 +55,28 @@ public sealed class DecoderTests
 
         Assert.Superset(new HashSet<BinlogErrorKind> { BinlogErrorKind.Corrupt, BinlogErrorKind.InvalidText }, kinds);
     }
+
+    [Fact]
+    public void A_compressed_transaction_may_have_the_window_of_level_22_but_no_larger_one()
+    {
+        Assert.Single(DecodeCompressed(WithWindow(windowLog2: 27, Inner(Insert))).Images());
+        Fails(BinlogErrorKind.Corrupt, () => DecodeCompressed(WithWindow(windowLog2: 28, Inner(Insert))));
+    }
+
+    [Fact]
+    public void A_compressed_transaction_must_consist_of_whole_frames()
+    {
+        byte[] frame = Compress(Inner(Insert));
+
+        Assert.Equal(2, DecodeCompressed([.. frame, .. frame]).Images().Count());
+        Fails(BinlogErrorKind.Corrupt, () => DecodeCompressed(frame[..^1]));
+        Fails(BinlogErrorKind.Corrupt, () => DecodeCompressed([.. frame, 0]));
+        Fails(BinlogErrorKind.Corrupt, () => DecodeCompressed([.. frame, 0, .. frame[1..]]));
+    }
+
+    [Fact]
+    public void A_compressed_event_must_not_exceed_the_limit() =>
+        Fails(BinlogErrorKind.TooLarge, () => DecodeCompressed(Compress(Inner(Insert + new string('0', 2048)))));
 
     [Fact]
     public void A_wrong_checksum_is_found()
@@ -219,6 +239,33 @@ public sealed class DecoderTests
         ];
         return [.. bytes, .. Crc32.Hash(bytes)];
     }
+
+    /// <summary>An event in a compressed transaction, where it has no checksum.</summary>
+    private static byte[] Inner(string hex)
+    {
+        byte[] inner = Frame(Bytes(hex))[..^4];
+        Little.Bytes((ulong)inner.Length, 4).CopyTo(inner, 9);
+        return inner;
+    }
+
+    private static byte[] Compress(byte[] content)
+    {
+        byte[] frame = new byte[ZstandardEncoder.GetMaxCompressedLength(content.Length)];
+        Assert.True(ZstandardEncoder.TryCompress(content, frame, out int size));
+        return frame[..size];
+    }
+
+    /// <summary>A Zstandard frame with one raw block. Like MySQL's, it states a window and no content size.</summary>
+    private static byte[] WithWindow(int windowLog2, byte[] content) =>
+    [
+        .. Bytes("28B52FFD 00"), (byte)((windowLog2 - 10) << 3),
+        .. Little.Bytes(((ulong)content.Length << 3) | 1, 3), .. content,
+    ];
+
+    private static byte[] Payload(byte[] compressed) => [40, 2, 1, 0, 0, .. compressed];
+
+    private static List<BinlogEvent> DecodeCompressed(byte[] compressed) =>
+        Decode([Frame(Bytes(Begin)), Frame(Bytes(Map)), Frame(Payload(compressed))]);
 
     private static List<BinlogEvent> Decode(params string[] events) => Decode(events.Select(hex => Frame(Bytes(hex))));
 

@@ -1,8 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Diagnostics;
+using System.IO.Compression;
 using System.IO.Hashing;
 using ActorOrchestrator.MySql.Wire;
-using ZstdSharp;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
@@ -20,7 +21,6 @@ internal sealed class BlockWriter(CopyFolder folder, int number, FileStream file
     private readonly Payload _values = new();
     private readonly ArrayBufferWriter<byte> _content = new();
     private readonly ArrayBufferWriter<byte> _block = new();
-    private readonly Compressor _compressor = new(level: 1);
     private (long Bytes, long Rows) _chunkStart;
     private int _blockRows;
 
@@ -59,11 +59,7 @@ internal sealed class BlockWriter(CopyFolder folder, int number, FileStream file
 
     public void MakeDurable() => folder.Flush(file);
 
-    public void Dispose()
-    {
-        _compressor.Dispose();
-        file.Dispose();
-    }
+    public void Dispose() => file.Dispose();
 
     private void WriteBlock()
     {
@@ -92,7 +88,9 @@ internal sealed class BlockWriter(CopyFolder folder, int number, FileStream file
             _content.Write(piece.Span);
         }
 
-        Memory<byte> frame = _block.GetMemory(Compressor.GetCompressBound(_content.WrittenCount));
-        return frame[.._compressor.Wrap(_content.WrittenSpan, frame.Span)];
+        Memory<byte> frame = _block.GetMemory((int)ZstandardEncoder.GetMaxCompressedLength(_content.WrittenCount));
+        return ZstandardEncoder.TryCompress(_content.WrittenSpan, frame.Span, out int size, quality: 1, windowLog2: 0)
+            ? frame[..size]
+            : throw new UnreachableException("Zstandard failed to compress a block into a buffer of sufficient size.");
     }
 }

@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.IO.Compression;
 using System.IO.Hashing;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Wire;
-using ZstdSharp;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
@@ -13,13 +13,11 @@ namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 /// <param name="chunkAt">The chunks by their number, in the order of loading; null behind the last.</param>
 /// <param name="start">The position behind the rows that are loaded.</param>
 internal sealed class CopyReader(CopyFolder folder, int format, Func<int, ChunkView?> chunkAt, LogPosition start)
-    : IDisposable
 {
     public const string Part = "copy";
 
     private readonly ArrayBufferWriter<byte> _block = new();
     private readonly ArrayBufferWriter<byte> _content = new();
-    private readonly Decompressor _decompressor = new();
     private readonly StoredCells _cells = new(format);
     private RowSlab _slab = new();
     private ReadOnlyMemory<byte> _values;
@@ -78,8 +76,6 @@ internal sealed class CopyReader(CopyFolder folder, int format, Func<int, ChunkV
 
         return null;
     }
-
-    public void Dispose() => _decompressor.Dispose();
 
     private LogEvent.Row ReadRun(CopiedTable table)
     {
@@ -149,7 +145,9 @@ internal sealed class CopyReader(CopyFolder folder, int format, Func<int, ChunkV
         else if (_areValuesReused)
         {
             Memory<byte> content = _content.GetMemory(contentSize);
-            _values = content[.._decompressor.Unwrap(block.Span[header.Length..], content.Span)];
+            _values = ZstandardDecoder.TryDecompress(block.Span[header.Length..], content.Span, out int length)
+                ? content[..length]
+                : throw folder.Damaged("a block cannot be decompressed");
         }
         else
         {
