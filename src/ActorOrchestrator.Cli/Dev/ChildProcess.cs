@@ -1,17 +1,15 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
+using ActorOrchestrator.Cli.Windows;
 
 namespace ActorOrchestrator.Cli.Dev;
 
 /// <summary>A program that was started by this process and ends with it, however this process ends.</summary>
 internal sealed class ChildProcess : IAsyncDisposable
 {
-    // Ctrl+C in a terminal reaches a whole process group. This process ends its children in its own order, so they get
-    // groups of their own where the system has this program.
-    private const string OwnGroup = "setsid";
-
     private readonly Process _process;
     private readonly LastLines _log = new(Limits.LogLines);
-    private readonly Watchdog _watchdog;
+    private readonly Watchdog? _watchdog;
     private readonly Task _outputRead;
     private readonly TimeSpan _patience;
     private readonly TimeProvider _time;
@@ -25,7 +23,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         _outputRead = Task.WhenAll(
             PipeLines.ReadAsync(process.StandardError, OnLine), PipeLines.ReadAsync(process.StandardOutput, OnLine));
         Id = process.Id;
-        _watchdog = Watchdog.Of(process);
+        _watchdog = OperatingSystem.IsWindows() ? null : new Watchdog(process);
     }
 
     /// <summary>Of the process.</summary>
@@ -53,19 +51,26 @@ internal sealed class ChildProcess : IAsyncDisposable
         ImmutableArray<string> command, TimeSpan patience, TimeProvider time, string? greeting = null,
         IReadOnlyDictionary<string, string>? variables = null)
     {
-        string? ownGroup = Programs.Find(OwnGroup, Environment.GetEnvironmentVariable("PATH"));
-        ImmutableArray<string> words = ownGroup is null ? command : command.Insert(0, ownGroup);
-        var info = new ProcessStartInfo(words[0], words.Skip(1))
+        var info = new ProcessStartInfo(command[0], command.Skip(1))
         {
             RedirectStandardError = true,
             RedirectStandardOutput = true,
             StandardErrorEncoding = StandardOutput.Utf8,
             StandardOutputEncoding = StandardOutput.Utf8,
             UseShellExecute = false,
-
-            // On Windows, Ctrl+C reaches every process of a console. This gives the child a hidden console of its own.
-            CreateNoWindow = true,
         };
+
+        // Ctrl+C reaches every process of a console or a process group, but this process stops its children in its own
+        // order. So a child gets a hidden console of its own on Windows, and a session of its own elsewhere.
+        if (OperatingSystem.IsWindows())
+        {
+            info.CreateNoWindow = true;
+            info.KillOnParentExit = true;
+        }
+        else
+        {
+            info.StartDetached = true;
+        }
 
         // They are meant for another etcd of this machine. With them, the one started here would serve that one's data,
         // take its port, or keep its greeting from the log that is read here.
@@ -88,7 +93,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     {
         if (!_process.HasExited)
         {
-            Signals.Terminate(_process);
+            Terminate();
             try
             {
                 await Ended.WaitAsync(_patience, _time);
@@ -116,13 +121,26 @@ internal sealed class ChildProcess : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _ = await StopAsync();
-        _watchdog.Dispose();
+        _watchdog?.Dispose();
         _process.Dispose();
     }
 
     private static bool IsForAnotherEtcd(string variable) =>
         variable is "ETCD_CONFIG_FILE" or "ETCD_LISTEN_METRICS_URLS" or "NOTIFY_SOCKET"
         || variable.StartsWith("ETCD_LOG", StringComparison.Ordinal);
+
+    // Windows has no SIGTERM. There, only ao can be asked to stop, and any other program is killed.
+    private void Terminate()
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            _process.Signal(PosixSignal.SIGTERM);
+        }
+        else if (!StopEvent.TrySet(Id))
+        {
+            _process.Kill();
+        }
+    }
 
     private void OnLine(string line)
     {

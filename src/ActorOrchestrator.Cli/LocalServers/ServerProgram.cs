@@ -111,16 +111,16 @@ internal sealed record ServerProgram(ServerKind Kind, string Executable, string?
                 ])
             : new(Executable, [.. flags, "--initialize-insecure"]);
         start.RedirectStandardOutput = start.RedirectStandardError = true;
+
+        // RunAndCaptureTextAsync would kill only the script, and not the server that the script has started.
         using Process process = Process.Start(start) ?? throw new UnreachableException();
         using CancellationTokenRegistration kill = cancellation.Register(() => process.Kill(entireProcessTree: true));
-        string[] output = await Task.WhenAll(
-            process.StandardError.ReadToEndAsync(CancellationToken.None),
-            process.StandardOutput.ReadToEndAsync(CancellationToken.None));
+        (string output, string errors) = await process.ReadAllTextAsync(CancellationToken.None);
         await process.WaitForExitAsync(CancellationToken.None);
         cancellation.ThrowIfCancellationRequested();
         if (process.ExitCode != 0)
         {
-            throw new InvalidOperationException($"{start.FileName} failed:\n{string.Concat(output)}");
+            throw new InvalidOperationException($"{start.FileName} failed:\n{errors}{output}");
         }
     }
 
