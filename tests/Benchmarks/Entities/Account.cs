@@ -3,7 +3,7 @@ using ActorOrchestrator;
 
 namespace Benchmarks.Entities;
 
-/// <param name="Commands">How many deposits and transfers were applied.</param>
+/// <param name="Commands">How many deposits were applied.</param>
 internal readonly record struct Balance(long Cents, int Commands)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -13,8 +13,6 @@ internal readonly record struct Balance(long Cents, int Commands)
 }
 
 internal sealed record Deposit(long Cents);
-
-internal sealed record Transfer(string To, long Cents);
 
 /// <summary>Changes nothing. Its reply shows that the earlier commands of the account are committed.</summary>
 internal sealed record Flush;
@@ -29,8 +27,6 @@ internal sealed record Trouble(int StateBytes = 0, int Seconds = 0, bool Fails =
 internal sealed class Account : EntityActor<Balance>
 {
     public const string Kind = "accounts";
-
-    private const long Overdraft = 100;
 
     public Account()
         : base(default)
@@ -49,15 +45,6 @@ internal sealed class Account : EntityActor<Balance>
             Command<Deposit, long>(Add);
         }
 
-        Command<Transfer, Balance>(transfer =>
-        {
-            State = State.Add(-transfer.Cents);
-            Send(Kind, transfer.To, new Deposit(transfer.Cents));
-
-            // The check is last, so that a refusal has something to roll back.
-            return State.Cents >= -Overdraft ? State : throw new InvalidOperationException($"Overdrawn: {State}.");
-        });
-        RunAhead<Transfer>();
         if (Id.StartsWith(Trouble.Prefix, StringComparison.Ordinal))
         {
             Command<Trouble>(SufferAsync);

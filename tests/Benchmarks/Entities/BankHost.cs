@@ -7,7 +7,6 @@ using ActorOrchestrator.TestSupport;
 using Benchmarks.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Npgsql;
 
 namespace Benchmarks.Entities;
@@ -23,9 +22,6 @@ internal sealed record BankSettings(string Name, string Etcd)
     /// <summary>If set, the host runs the embedded server at <see cref="Etcd"/>, with its data here.</summary>
     public string? EmbeddedFolder { get; init; }
 
-    /// <summary>Short sessions and constant passivation, instead of the default options.</summary>
-    public bool ExpectsFaults { get; init; }
-
     /// <summary>The connection string of a PostgreSQL for <see cref="BalanceRows"/>; null for no projection.</summary>
     public string? ProjectsTo { get; init; }
 
@@ -38,8 +34,6 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
 {
     public const string Root = "/app/";
 
-    public static readonly TimeSpan ShortSession = TimeSpan.FromSeconds(3);
-
     public static int Partitions { get; } = new EntityOptions<Balance>().Partitions;
 
     public IEntities<Balance> Accounts { get; } = host.Services.GetRequiredService<IEntities<Balance>>();
@@ -47,11 +41,6 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
     public static async Task<BankHost> StartAsync(BankSettings settings)
     {
         HostApplicationBuilder builder = IMember.Builder();
-        if (settings is { IsClient: true, ExpectsFaults: true })
-        {
-            builder.Logging.SetMinimumLevel(LogLevel.Error);
-        }
-
         if (settings.EmbeddedFolder is { } folder)
         {
             builder.Services.AddEmbeddedEtcd(
@@ -117,26 +106,13 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
             options.AddProjection<BalanceRows, Balance>(BalanceRows.Name);
         }
 
-        Action<EntityOptions<Balance>>? configure = null;
-        if (settings.ExpectsFaults)
-        {
-            options.SessionTtl = ShortSession;
-            configure = entities =>
-            {
-                entities.MaxActive = 2 * Partitions;
-                entities.IdleTimeout = TimeSpan.FromMilliseconds(100);
-                entities.CallTimeout = TimeSpan.FromSeconds(2); // Less than a failover, so that callers must retry.
-                entities.DuplicateWindow = TimeSpan.FromDays(1); // The ledger repeats calls of any age.
-            };
-        }
-
         if (settings.IsClient)
         {
-            options.AddEntityClient(Account.Kind, configure);
+            options.AddEntityClient<Balance>(Account.Kind);
         }
         else
         {
-            options.AddEntities<Account, Balance>(Account.Kind, configure);
+            options.AddEntities<Account, Balance>(Account.Kind);
         }
     }
 }

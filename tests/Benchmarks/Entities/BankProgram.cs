@@ -8,7 +8,6 @@ internal static class BankProgram
 {
     public const string Verb = "entities-member";
     public const string Heap = "heap";
-    public const string Ping = "ping";
 
     public static MemberProcess Start(BankSettings settings) =>
         new(settings.Name, [Verb, JsonSerializer.Serialize(settings)], new Witness());
@@ -27,7 +26,6 @@ internal static class BankProgram
         Console.WriteLine("done 0");
         await await Task.WhenAny(bank.WaitForShutdownAsync(), MemberProgram.ServeAsync(async command => command switch
         {
-            Ping => 0,
             Heap => GC.GetTotalMemory(forceFullCollection: true) / 1e6,
             _ => await load.MeasureAsync(Enum.Parse<Workload>(command)),
         }));

@@ -1,15 +1,13 @@
-using System.Globalization;
 using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
 using Benchmarks.Jobs.Durable;
 
 namespace Benchmarks.Entities;
 
-/// <summary>The speed of entities beside Orleans, their scale, and their guarantees under faults.</summary>
+/// <summary>The speed of entities beside Orleans, and their scale.</summary>
 internal static class EntityBenchmarks
 {
     private const string Short = "--short";
-    private const string Faults = "--faults=";
 
     /// <param name="arguments">Options, and rows; all if none is named.</param>
     public static Task<int> RunAsync(string[] arguments)
@@ -17,22 +15,8 @@ internal static class EntityBenchmarks
         bool isShort = arguments.Contains(Short, StringComparer.Ordinal);
         int accounts = isShort ? 20_000 : 1_000_000;
         int rounds = isShort ? 1 : 5;
-        int faults = isShort ? Enum.GetValues<Fault>().Length : 100;
         var idleWindow = TimeSpan.FromSeconds(isShort ? 10 : 60);
-        List<string> names = [];
-        foreach (string argument in arguments.Where(argument => argument is not Short))
-        {
-            if (argument.StartsWith(Faults, StringComparison.Ordinal)
-                && ushort.TryParse(argument[Faults.Length..], CultureInfo.InvariantCulture, out ushort count))
-            {
-                faults = count;
-            }
-            else
-            {
-                names.Add(argument);
-            }
-        }
-
+        string[] names = [.. arguments.Where(argument => argument is not Short)];
         var deposits = new DepositRows();
         string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";
         Row[] rows =
@@ -49,10 +33,8 @@ internal static class EntityBenchmarks
             new("watcher", "in the caller's process; peer: a lone call", _ => StateRows.WatchAsync()),
             new("read-all", $"{accounts:N0} states; peer: bare range reads", _ => StateRows.ReadAllAsync(accounts)),
             new("watches", "30 members; peer: 3", _ => ScaleRows.WatchesAsync()),
-            new("faults", $"{Ledger.Accounts:N0} accounts, three hosts, three members of etcd, {faults} faults",
-                seed => FaultsRow.RunAsync(faults, seed)),
         ];
-        return RowTable.RunAsync(rows, [.. names], async () =>
+        return RowTable.RunAsync(rows, names, async () =>
             $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd: {await EtcdBinary.First.VersionAsync()})");
     }
 }

@@ -1,10 +1,4 @@
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.TestSupport;
-using Benchmarks.Core;
-using Benchmarks.Jobs;
-
-namespace Benchmarks.Entities;
+namespace ActorOrchestrator.Cluster.Tests.Entities;
 
 internal enum Fault
 {
@@ -18,51 +12,58 @@ internal enum Fault
 }
 
 /// <summary>Owns three host processes, and makes them and the members of etcd fail.</summary>
-internal sealed class FaultInjector(EtcdDeployment etcd, Random random) : IDisposable
+internal sealed class FaultInjector(EtcdDeployment etcd, Random random) : IAsyncDisposable
 {
     private const int Hosts = 3;
 
-    private readonly List<MemberProcess> _hosts = [];
+    private readonly List<ToolProcess> _hosts = [];
     private int _started;
 
     /// <summary>Replaces the hosts that were ended. Fails if one has ended by itself.</summary>
     public async Task EnsureHostsAsync()
     {
+        int running = _hosts.Count;
         while (_hosts.Count < Hosts)
         {
-            _hosts.Add(BankProgram.Start(new($"host{_started++}", etcd.ConnectionString) { ExpectsFaults = true }));
-            await _hosts[^1].ResultAsync();
+            _hosts.Add(BankHost.StartProcess($"host{_started++}", etcd.ConnectionString));
         }
 
-        await Task.WhenAll(_hosts.Select(host => host.CallAsync(BankProgram.Ping)));
+        await Task.WhenAll(_hosts.Skip(running).Select(BankHost.UntilStartedAsync));
+        if (_hosts.Find(host => host.HasExited) is { } ended)
+        {
+            Assert.Fail($"A host has ended with {ended.ExitCode}:\n{ended.Output}");
+        }
     }
 
     /// <summary>Returns when all processes run again.</summary>
     public async Task InjectAsync(Fault fault)
     {
-        MemberProcess host = _hosts[random.Next(Hosts)];
+        ToolProcess host = _hosts[random.Next(Hosts)];
         ServerProcess member = await FindMemberAsync(isLeader: fault is Fault.KillEtcdLeader or Fault.FreezeEtcdLeader);
         var outage = TimeSpan.FromSeconds(1 + (2 * random.NextDouble()));
         switch (fault)
         {
             case Fault.KillHost:
-                Kill(host);
+                await KillAsync(host);
                 break;
             case Fault.TerminateHost:
-                await host.TerminateAsync();
-                Kill(host);
+                host.Signal(Signals.Terminate);
+                await host.EndAsync("the end of a host after SIGTERM");
+                await KillAsync(host);
                 break;
             case Fault.FreezeHost:
-                await FreezeAsync(host, BankHost.ShortSession + outage);
+                host.Signal(Signals.Stop);
+                await RealTime.DelayAsync(BankHost.SessionTtl + outage);
+                host.Signal(Signals.Continue);
                 break;
             case Fault.KillEtcdLeader or Fault.KillEtcdFollower:
                 await member.KillAsync();
-                await Task.Delay(outage);
+                await RealTime.DelayAsync(outage);
                 await member.RestartAsync();
                 break;
             case Fault.FreezeEtcdLeader or Fault.FreezeEtcdFollower:
                 member.Pause();
-                await Task.Delay(outage);
+                await RealTime.DelayAsync(outage);
                 member.Resume();
                 break;
         }
@@ -70,23 +71,18 @@ internal sealed class FaultInjector(EtcdDeployment etcd, Random random) : IDispo
         await EnsureHostsAsync();
     }
 
-    public void Dispose() => _hosts.ForEach(host => host.Dispose());
-
-    private static async Task FreezeAsync(MemberProcess host, TimeSpan time)
+    public async ValueTask DisposeAsync()
     {
-        // A frozen host would not notice that the benchmark was interrupted.
-        EventHandler kill = (_, _) => host.Kill();
-        AppDomain.CurrentDomain.ProcessExit += kill;
-        Signals.Send(host.Id, Signals.Stop);
-        await Task.Delay(time);
-        Signals.Send(host.Id, Signals.Continue);
-        AppDomain.CurrentDomain.ProcessExit -= kill;
+        while (_hosts.Count > 0)
+        {
+            await KillAsync(_hosts[0]);
+        }
     }
 
-    private void Kill(MemberProcess host)
+    private async Task KillAsync(ToolProcess host)
     {
         _hosts.Remove(host);
-        host.Dispose();
+        await host.DisposeAsync();
     }
 
     private async Task<ServerProcess> FindMemberAsync(bool isLeader)
@@ -105,7 +101,7 @@ internal sealed class FaultInjector(EtcdDeployment etcd, Random random) : IDispo
             string asRoot = etcd.ConnectionStringThrough([members[index].ClientPort])
                 .Replace($"User={EtcdDeployment.PrefixUser}", $"User={EtcdDeployment.Root}", StringComparison.Ordinal);
             await using var client = EtcdClient.Connect(asRoot);
-            StatusResponse status = await client.Maintenance.StatusAsync(Store.Slow);
+            StatusResponse status = await client.Maintenance.StatusAsync(new() { Deadline = RealTime.Patience });
             return isLeader == (status.Leader == status.Header.MemberId);
         }
     }

@@ -1,21 +1,17 @@
-using System.Diagnostics;
-using ActorOrchestrator;
-using ActorOrchestrator.TestSupport;
-
-namespace Benchmarks.Entities;
+namespace ActorOrchestrator.Cluster.Tests.Entities;
 
 /// <summary>Makes transfers, and knows from their outcomes what every account must contain. Thread-safe.</summary>
 internal sealed class Ledger(IEntities<Balance> accounts)
 {
-    public const int Accounts = 10_000;
-
     private const int HotAccounts = 10;
 
+    private static readonly int Accounts = TestRun.IsLong ? 10_000 : 500;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _gate = new();
     private readonly Balance[] _expected = new Balance[Accounts];
     private readonly List<(Call Call, Outcome Outcome)> _finished = [];
+    private int _calls;
     private int _retries;
     private int _repeats;
 
@@ -34,7 +30,7 @@ internal sealed class Ledger(IEntities<Balance> accounts)
         {
             int to = PickAccount(random);
             var transfer = new Transfer($"{to}", random.Next(1, 100));
-            var call = new Call(PickAccount(random), transfer, Guid.NewGuid());
+            var call = new Call(PickAccount(random), transfer, NextId());
             Outcome outcome = await CompleteAsync(call);
             (Call Call, Outcome Outcome) earlier;
             lock (_gate)
@@ -58,7 +54,7 @@ internal sealed class Ledger(IEntities<Balance> accounts)
                 await RepeatAsync(earlier.Call, earlier.Outcome);
             }
 
-            await Task.Delay(Pause, CancellationToken.None);
+            await RealTime.DelayAsync(Pause);
         }
     }
 
@@ -68,7 +64,7 @@ internal sealed class Ledger(IEntities<Balance> accounts)
         var stored = new Balance[Accounts];
         await Parallel.ForAsync(0, Accounts, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (id, cancel) =>
         {
-            await CompleteAsync(new Call(id, new Flush(), Guid.NewGuid()));
+            await CompleteAsync(new Call(id, new Flush(), NextId()));
             stored[id] = await accounts.GetStateAsync($"{id}", cancel);
         });
         int[] wrong = [.. Enumerable.Range(0, Accounts).Where(id => stored[id] != _expected[id])];
@@ -82,6 +78,8 @@ internal sealed class Ledger(IEntities<Balance> accounts)
     // Hot accounts get commands while they commit or passivate.
     private static int PickAccount(Random random) => random.Next(random.Next(5) == 0 ? HotAccounts : Accounts);
 
+    private string NextId() => $"call-{Interlocked.Increment(ref _calls)}";
+
     private async Task RepeatAsync(Call call, Outcome first)
     {
         Outcome again = await CompleteAsync(call);
@@ -94,27 +92,28 @@ internal sealed class Ledger(IEntities<Balance> accounts)
 
     private async Task<Outcome> CompleteAsync(Call call)
     {
-        var clock = Stopwatch.StartNew();
+        long began = RealTime.Clock.GetTimestamp();
         while (true)
         {
             try
             {
-                Balance reply = await accounts.CallAsync<Balance>($"{call.Account}", call.Command, $"{call.Id:N}");
+                Balance reply = await accounts.CallAsync<Balance>($"{call.Account}", call.Command, call.Id);
                 return new Outcome(reply, Refusal: null);
             }
             catch (JobException refusal) when (refusal.ExceptionType is "System.InvalidOperationException")
             {
                 return new Outcome(Reply: null, refusal.Message);
             }
-            catch (JobException failure) when (failure.ExceptionType is null && clock.Elapsed < RealTime.Patience)
+            catch (JobException failure) when (
+                failure.ExceptionType is null && RealTime.Clock.GetElapsedTime(began) < RealTime.Patience)
             {
                 Interlocked.Increment(ref _retries);
-                await Task.Delay(Pause);
+                await RealTime.DelayAsync(Pause);
             }
         }
     }
 
-    private sealed record Call(int Account, object Command, Guid Id);
+    private sealed record Call(int Account, object Command, string Id);
 
     private sealed record Outcome(Balance? Reply, string? Refusal);
 }
