@@ -1,7 +1,7 @@
-namespace ActorOrchestrator.Interop.Tests.Limits;
+namespace Benchmarks.Tests;
 
 /// <summary>Goal: <c>bench jobs scale</c> keeps working. Method: its short form, whose ratios are not judged.</summary>
-[Collection(Lanes.Busy)]
+[Collection(nameof(BenchmarkProgram))] // Each run keeps all cores busy.
 [Trait(Tier.Name, Tier.Extended)]
 public sealed class ScaleBenchmarkTests
 {

@@ -1,13 +1,12 @@
 using ActorOrchestrator.Cli.LocalServers;
-using ActorOrchestrator.Interop.Tests.Migration;
 
-namespace ActorOrchestrator.Interop.Tests.Limits;
+namespace Benchmarks.Tests;
 
 /// <summary>
 /// Goal: a kill loses no acknowledged save, and jobs that come and go leave nothing behind.
 /// Method: the short form of <c>bench soak</c>, which judges no timings.
 /// </summary>
-[Collection(Lanes.Busy)]
+[Collection(nameof(BenchmarkProgram))] // Each run keeps all cores busy.
 [Trait(Tier.Name, Tier.Extended)]
 public sealed class SoakTests
 {
@@ -19,7 +18,7 @@ public sealed class SoakTests
 
     private static async Task RunAsync(string row)
     {
-        Databases.Require(ServerKind.MariaDb);
+        _ = ServerProgram.Find(ServerKind.MariaDb) ?? throw Prerequisites.Missing("MariaDB");
 
         await BenchmarkProgram.RunAsync("soak", row, "--short");
     }
