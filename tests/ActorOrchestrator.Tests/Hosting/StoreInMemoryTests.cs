@@ -53,7 +53,7 @@ public sealed class StoreInMemoryTests
     {
         using IHost host = Build(environment, addStore);
         await host.StartAsync();
-        await using (var client = EtcdClient.Connect($"{host.Services.GetRequiredService<EtcdAddress>()}"))
+        await using (var client = TestClient.Connect($"{host.Services.GetRequiredService<EtcdAddress>()}"))
         {
             Assert.Single((await client.Cluster.MemberListAsync()).Members);
         }

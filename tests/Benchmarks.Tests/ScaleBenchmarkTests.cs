@@ -1,8 +1,6 @@
-namespace ActorOrchestrator.Interop.Tests.Limits;
+namespace Benchmarks.Tests;
 
 /// <summary>Goal: <c>bench jobs scale</c> keeps working. Method: its short form, whose ratios are not judged.</summary>
-[Collection(Lanes.Busy)]
-[Trait(Tier.Name, Tier.Slow)]
 public sealed class ScaleBenchmarkTests
 {
     [UnixFact]
