@@ -7,7 +7,7 @@ using System.Text;
 // The one program behind build.sh, build.cmd, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln", Library = "ActorOrchestrator.Library.slnf";
 const string Ao = "src/ActorOrchestrator.Cli", Web = "src/ActorOrchestrator.Web";
-const string Runner = "tests/Runner";
+const string Runner = "tests/Runner", Support = "tests/Support", DefaultTests = "tests/DefaultTests.proj";
 
 // One compilation serves the tests, the benchmarks and the packages. An IDE builds Debug, in folders of its own.
 const string Release = "-p:Configuration=Release", Output = "bin/Release/net11.0";
@@ -24,8 +24,8 @@ const string Help = """
       check                 runs the analyzers, the formatter, and the tests of the projects that your changes affect;
                             it takes the options of test
         --since COMMIT      counts the changes after this commit; by default the upstream branch, or else HEAD
-      bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
-                            jobs durable, jobs scale, entities, migration, mysql, capture or wide with the rows wanted
+      bench NAME [row...]   runs a benchmark: transports, or etcd-server, core, jobs, jobs durable, jobs scale,
+                            entities, migration, mysql, capture, soak or wide with the rows wanted
       pack                  packs all packages into artifacts/packages; with --library, those of the library
       docs                  builds the manual and the API reference as a web site in artifacts/site
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
@@ -139,9 +139,9 @@ int Restore() => Restoring(Solution);
 int Restoring(string what) => Timed("Restoring", "restore", what, "--nologo", "-v", "q");
 
 // Not dotnet build: its summary would stand above what ao or the tests print.
-int Build() => Stamping([Ao, Runner], () => MsBuild("Building and analyzing", Solution));
+int Build() => Stamping([Ao, Runner, Support], () => MsBuild("Building and analyzing", Solution));
 
-// Analyzers take longer than the compiler. MSBuild remembers that they were left out, so build catches up on them.
+// Analyzers add more than half to the compiler's time. MSBuild remembers that they were left out, so build runs them.
 int Compiling(string what) => MsBuild("Building", what, "-p:RunAnalyzers=false");
 
 int MsBuild(string step, params string[] arguments) =>
@@ -166,12 +166,16 @@ int BuildTests()
         return InTurn(() => Restoring(Library), () => Compiling(Library));
     }
 
-    IEnumerable<string> tests = Directory.GetDirectories("tests", "*.Tests")
-        .Select(folder => Path.Combine(folder, Output, $"{Path.GetFileName(folder)}.dll"));
-    return IsBuilt(Runner, [program, .. tests]) ? 0 : Stamping([Ao, Runner], Restore, () => Compiling(Solution));
+    if (selection.Contains("--slow") || selection.Contains("--filter"))
+    {
+        return IsBuilt(Runner, program) ? 0 : Stamping([Ao, Runner, Support], Restore, () => Compiling(Solution));
+    }
+
+    return IsBuilt(Support, program) ? 0 : Stamping([Ao, Support], Restore, () => Compiling(DefaultTests));
 }
 
-// MSBuild looks at every project for half a minute, also if nothing has changed. The runner's stamp is for all tests.
+// MSBuild looks at every project for half a minute, also if nothing has changed. The stamp of Runner is for all tests,
+// and that of Support for the default tests.
 bool IsBuilt(string project, params string[] outputs)
 {
     bool canGainPage = OnPath("node") && !HasPage();
@@ -276,8 +280,8 @@ int Produce(string folder, params string[] command)
     return Say($"The result is in {folder}.");
 }
 
-// The build fails on the analyzers and on the rules of style, and a test on the order of imports. So checking looks
-// only at white space, for which no project has to be loaded. Repairing applies the rules of style too.
+// Checking looks only at white space, for which no project has to be loaded; a test checks the order of imports.
+// Repairing also applies the rules of style, which take minutes.
 int Format()
 {
     string[] verify = fix ? [] : ["--verify-no-changes"];

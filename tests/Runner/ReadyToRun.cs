@@ -99,7 +99,8 @@ internal sealed partial class ReadyToRun(string cache)
     // The product, and the libraries that nearly every process runs. Not the tests: each is loaded once.
     [GeneratedRegex(
         @"^(ao|ActorOrchestrator(\.\w+)*(?<!\.Tests)|Akka(\.(Hosting|Remote|Cluster))?|Google\.Protobuf|MySqlConnector"
-            + @"|System\.CommandLine|OpenTelemetry(\.Api)?|xunit\.(assert|core|execution\.dotnet))\.dll$",
+            + @"|System\.CommandLine|OpenTelemetry(\.Api)?|Grpc\.(Core\.Api|Net\.Client)|YamlDotNet"
+            + @"|xunit\.(assert|core|execution\.dotnet))\.dll$",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex Worthwhile { get; }
