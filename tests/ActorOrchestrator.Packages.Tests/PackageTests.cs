@@ -66,7 +66,7 @@ public sealed class PackageTests(PackedFeed feed)
             "Cronos [0.13.0, 0.14.0)", "Google.Protobuf 3.37.1", "Grpc.Net.Client [2.85.0, 3.0.0)",
             "Microsoft.Extensions.Diagnostics.HealthChecks 11.0.1", "Microsoft.Extensions.Hosting 11.0.0",
             "MySqlConnector [3.1.1, 4.0.0)", "System.IO.Hashing 11.0.1", "YamlDotNet [18.1.2, 19.0.0)",
-            "ZstdSharp.Port 0.9.1", "dotnet-etcd [11.0.0, 12.0.0)",
+            "dotnet-etcd [11.0.0, 12.0.0)",
         ],
         Published.Packages.SelectMany(DependenciesOf)
             .Select(package => $"{IdOf(package)} {(string?)package.Attribute("version")}")

@@ -12,9 +12,11 @@ internal sealed class Watchdog(Process process) : IDisposable
     // shell, too, and must not end it before its time.
     private const string Script = "trap '' INT TERM HUP; read -r _; kill -KILL \"$0\" 2>/dev/null";
 
-    private readonly Process _shell =
-        Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Script, $"{process.Id}"]) { RedirectStandardInput = true })
-        ?? throw new UnreachableException();
+    private readonly Process _shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Script, $"{process.Id}"])
+    {
+        RedirectStandardInput = true,
+        UseShellExecute = false,
+    })!;
 
     /// <summary>Ends the watch; the process goes on.</summary>
     public void Dispose()

@@ -144,7 +144,7 @@ public sealed class SecretUpgradeTests : IAsyncLifetime
         await RealTime.UntilAsync(
             async () =>
             {
-                await using var command = ToolProcess.Start(ao[0], [.. ao[1..], .. words, "--timeout=60s"], _variables);
+                await using var command = ToolProcess.Start(ao[0], [.. ao[1..], .. words], _variables);
                 await command.EndAsync($"the end of ao {words[0]}");
                 output = command.Output;
                 return command.ExitCode is 0;

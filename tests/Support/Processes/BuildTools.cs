@@ -5,21 +5,21 @@ namespace ActorOrchestrator.TestSupport;
 /// <summary>Runs the tools that prepare a program which is not part of the solution.</summary>
 public static class BuildTools
 {
-    private const string Framework = "net11.0";
+    internal const string Framework = "net11.0";
 
     /// <summary>Builds the project that has the name of its folder, in the Release configuration.</summary>
     /// <returns>The assembly to start with <c>dotnet</c>.</returns>
-    public static async Task<string> BuildAsync(string folder, string framework = Framework)
+    public static async Task<string> BuildAsync(string folder)
     {
         // A node of MSBuild would outlive the build, and keep its output open. The compiler server has its own output.
         await RunAsync(
             folder, "dotnet", "build", "-c", "Release", "-v", "q", "-nodeReuse:false", "-p:RunAnalyzers=false");
-        return AssemblyOf(folder, framework);
+        return AssemblyOf(folder);
     }
 
     /// <summary>Where <see cref="BuildAsync"/> puts the assembly.</summary>
-    public static string AssemblyOf(string folder, string framework = Framework) =>
-        Path.Combine(folder, "bin", "Release", framework, $"{Path.GetFileName(folder)}.dll");
+    public static string AssemblyOf(string folder) =>
+        Path.Combine(folder, "bin", "Release", Framework, $"{Path.GetFileName(folder)}.dll");
 
     /// <summary>Runs a command in a folder to its end, without a time limit.</summary>
     /// <returns>Its standard output.</returns>

@@ -5,43 +5,50 @@ namespace ActorOrchestrator.TestSupport;
 /// </remarks>
 public sealed class ReleasedProgram
 {
+    private const string Project =
+        """
+        <Project Sdk="Microsoft.NET.Sdk">
+          <PropertyGroup>
+            <OutputType>Exe</OutputType>
+            <UsesAkka>true</UsesAkka>
+          </PropertyGroup>
+          <ItemGroup>
+            <ProjectReference Include="../../src/ActorOrchestrator/ActorOrchestrator.csproj" />
+            <PackageReference Include="Microsoft.Extensions.Hosting" />
+          </ItemGroup>
+        </Project>
+        """;
+
     private static readonly TimeSpan LockRetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(10);
 
     private readonly string _commit;
-    private readonly string _framework;
     private readonly string _folder;
 
-    private ReleasedProgram(string version, string commit, string framework)
+    private ReleasedProgram(string version, string commit)
     {
         string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         Version = version;
         _commit = commit;
-        _framework = framework;
         _folder = Path.Combine(home, ".cache", "actororchestrator", $"release-{commit}");
     }
 
-    public static ReleasedProgram V030 { get; } = new("0.3.0", "e2013f2", "net10.0");
-
-    public static ReleasedProgram V040 { get; } = new("0.4.0", "de188427", "net10.0");
-
     /// <summary>The only release that may run beside this one.</summary>
-    public static ReleasedProgram Last { get; } = new("0.6.0", "84333310", "net11.0");
+    public static ReleasedProgram Last { get; } = new("0.6.0", "84333310");
 
     public string Version { get; }
 
     /// <summary>The first call compiles the release's core library, which takes up to a minute.</summary>
     /// <param name="program">A class with a static method <c>RunAsync(string[])</c>.</param>
     /// <param name="sources">The paths of its file, and of the files that it needs.</param>
-    /// <param name="packages">The release's projects that it needs beside the core library.</param>
     /// <returns>The assembly to start with <c>dotnet</c>.</returns>
     /// <exception cref="MissingPrerequisiteException">The clone lacks the release.</exception>
     /// <exception cref="InvalidOperationException">The build has failed.</exception>
-    public async Task<string> BuildAsync(Type program, string[] sources, params string[] packages)
+    public async Task<string> BuildAsync(Type program, string[] sources)
     {
         Dictionary<string, string> files =
             sources.ToDictionary(source => Path.GetFileName(source), File.ReadAllText, StringComparer.Ordinal);
-        files.Add($"{program.Name}.csproj", ProjectOf(["ActorOrchestrator", .. packages]));
+        files.Add($"{program.Name}.csproj", Project);
         files.Add("Program.cs", $"await {program.FullName}.RunAsync(args);");
 
         await using FileStream buildLock = await LockAsync();
@@ -53,7 +60,7 @@ public sealed class ReleasedProgram
         string inputs = string.Concat(files.Values);
         if (File.Exists(stamp) && inputs.Equals(await File.ReadAllTextAsync(stamp), StringComparison.Ordinal))
         {
-            return BuildTools.AssemblyOf(folder, _framework);
+            return BuildTools.AssemblyOf(folder);
         }
 
         Directory.CreateDirectory(folder).Delete(recursive: true);
@@ -63,7 +70,7 @@ public sealed class ReleasedProgram
             await File.WriteAllTextAsync(Path.Combine(folder, name), text);
         }
 
-        string assembly = await BuildTools.BuildAsync(folder, _framework);
+        string assembly = await BuildTools.BuildAsync(folder);
         await File.WriteAllTextAsync(stamp, inputs);
         return assembly;
     }
@@ -76,30 +83,13 @@ public sealed class ReleasedProgram
         await using FileStream buildLock = await LockAsync();
         await UnpackAsync(inCheckout);
         string project = Path.Combine(_folder, "src", "ActorOrchestrator.Cli");
-        string tool = Path.Combine(project, "bin", "Release", _framework, "ao.dll");
+        string tool = Path.Combine(project, "bin", "Release", BuildTools.Framework, "ao.dll");
         if (!File.Exists(tool))
         {
-            await BuildTools.BuildAsync(project, _framework);
+            await BuildTools.BuildAsync(project);
         }
 
         return tool;
-    }
-
-    private static string ProjectOf(string[] packages)
-    {
-        string references = string.Join(';', packages.Select(name => $"../../src/{name}/{name}.csproj"));
-        return $"""
-            <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup>
-                <OutputType>Exe</OutputType>
-                <UsesAkka>true</UsesAkka>
-              </PropertyGroup>
-              <ItemGroup>
-                <ProjectReference Include="{references}" />
-                <PackageReference Include="Microsoft.Extensions.Hosting" />
-              </ItemGroup>
-            </Project>
-            """;
     }
 
     private static async Task SimplifyBuildAsync(string sources)

@@ -9,7 +9,7 @@ using Xunit;
 public sealed class ShopTests : Akka.Hosting.TestKit.TestKit
 {
     protected override void ConfigureServices(HostBuilderContext context, IServiceCollection services) =>
-        services.AddEmbeddedEtcd().AddOrchestrators();
+        services.AddInMemoryEtcd().AddOrchestrators();
 
     protected override void ConfigureAkka(AkkaConfigurationBuilder builder, IServiceProvider provider) =>
         builder.WithOrchestrator("shop", o => o
