@@ -54,7 +54,9 @@ internal static class DashboardRow
                select new ShardedTask($"{mode}-{index}", mode, SourcesOfLock),
         ];
         await cluster.WriteAsync(locked.SelectMany(task => task.Begin())).ConfigureAwait(false);
-        await new Takeover(cluster, bound).RunAsync(locked, Locks * (1 + SourcesOfLock)).ConfigureAwait(false);
+
+        // In both modes, a lock has one unacknowledged order at a time.
+        await new Takeover(cluster, bound).RunAsync(locked, answers: locked.Length).ConfigureAwait(false);
         await cluster.EndLeaderAsync().ConfigureAwait(false);
         await cluster.WriteAsync(new ShardedTask("all", ShardMode.Pessimistic, sources).Begin()).ConfigureAwait(false);
         return cluster;
