@@ -9,7 +9,7 @@ internal sealed class ChildProcess : IAsyncDisposable
 {
     private readonly Process _process;
     private readonly LastLines _log = new(Limits.LogLines);
-    private readonly Watchdog? _watchdog;
+    private readonly Watchdog _watchdog;
     private readonly Task _outputRead;
     private readonly TimeSpan _patience;
     private readonly TimeProvider _time;
@@ -23,7 +23,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         _outputRead = Task.WhenAll(
             PipeLines.ReadAsync(process.StandardError, OnLine), PipeLines.ReadAsync(process.StandardOutput, OnLine));
         Id = process.Id;
-        _watchdog = OperatingSystem.IsWindows() ? null : new Watchdog(process);
+        _watchdog = Watchdog.Of(process);
     }
 
     /// <summary>Of the process.</summary>
@@ -65,7 +65,6 @@ internal sealed class ChildProcess : IAsyncDisposable
         if (OperatingSystem.IsWindows())
         {
             info.CreateNoWindow = true;
-            info.KillOnParentExit = true;
         }
         else
         {
@@ -121,7 +120,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _ = await StopAsync();
-        _watchdog?.Dispose();
+        _watchdog.Dispose();
         _process.Dispose();
     }
 

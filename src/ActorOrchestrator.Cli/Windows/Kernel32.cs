@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
+using Microsoft.Win32.SafeHandles;
 
 namespace ActorOrchestrator.Cli.Windows;
 
@@ -30,4 +31,30 @@ internal static class Kernel32
     [DllImport(Library)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
     public static extern bool SetConsoleOutputCP(uint codePage);
+
+    [DllImport(Library, SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    public static extern SafeFileHandle CreateJobObjectW(nint attributes, nint name);
+
+    [DllImport(Library, SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    public static extern bool SetInformationJobObject(SafeFileHandle job, int kind, in JobLimits limits, int size);
+
+    [DllImport(Library, SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    public static extern bool AssignProcessToJobObject(SafeFileHandle job, SafeProcessHandle process);
+
+    /// <summary>JOBOBJECT_EXTENDED_LIMIT_INFORMATION. The fields that are not needed only give it its size.</summary>
+    [StructLayout(LayoutKind.Sequential)]
+    public struct JobLimits
+    {
+        public long PerProcessUserTimeLimit, PerJobUserTimeLimit;
+        public uint LimitFlags;
+        public nuint MinimumWorkingSetSize, MaximumWorkingSetSize;
+        public uint ActiveProcessLimit;
+        public nuint Affinity;
+        public uint PriorityClass, SchedulingClass;
+        public ulong ReadOperations, WriteOperations, OtherOperations, ReadBytes, WriteBytes, OtherBytes;
+        public nuint ProcessMemoryLimit, JobMemoryLimit, PeakProcessMemoryUsed, PeakJobMemoryUsed;
+    }
 }
