@@ -37,6 +37,10 @@ internal sealed class DotnetTest(string folder, string? temporary)
         start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
         start.Environment["DOTNET_gcConcurrent"] = "0";
         start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
+
+        // After a tenth of a second, the platform would kill a test host that is still exiting, without waiting for it.
+        // Its processor time would then be missing from the report.
+        start.Environment["VSTEST_TESTHOST_SHUTDOWN_TIMEOUT"] = "30000";
         if (temporary is not null)
         {
             start.Environment["TMPDIR"] = temporary;

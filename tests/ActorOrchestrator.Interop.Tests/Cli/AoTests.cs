@@ -25,6 +25,7 @@ public sealed class AoTests(OneServer one) : IClassFixture<OneServer>
         await ctl.RunAsync("put", "/json/a", "1");
         await ctl.RunAsync("put", "/json/a", "zwei äöü");
         await ctl.RunAsync("put", "/json/b", "\n");
+        await ctl.RunAsync("defrag"); // Commits etcd's pending writes, which would change its size between the answers.
 
         string expected = await ctl.RunAsync([.. etcdctl.Split(' '), "--write-out=json"]);
         await using ToolProcess tool = Start([.. ao.Split(' '), "-o", "json"]);

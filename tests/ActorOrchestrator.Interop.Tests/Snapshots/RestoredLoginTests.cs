@@ -22,7 +22,11 @@ public sealed class RestoredLoginTests
         await ctl.RunAsync("user", "grant-role", "root", "root");
         await ctl.RunAsync("auth", "enable");
         string login = $"Endpoints={etcd.Endpoint};User=root;Password=secret";
-        await using EtcdClient writer = TestClient.Connect(login), watching = TestClient.Connect(login);
+
+        // The restored etcd never answers a call with the old token, so only a deadline makes a client log in again.
+        TimeSpan deadline = RealTime.Patience / 12;
+        await using EtcdClient writer = TestClient.Connect(login, deadline);
+        await using EtcdClient watching = TestClient.Connect(login, deadline);
         long revision = (await writer.Kv.PutAsync("/before", "1")).Header.Revision;
         await watching.Kv.GetAsync("/before");
         await ctl.RunAsync("--user=root:secret", "snapshot", "save", backup);
