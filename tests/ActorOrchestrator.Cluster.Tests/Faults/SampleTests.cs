@@ -1,6 +1,7 @@
 namespace ActorOrchestrator.Cluster.Tests.Faults;
 
 /// <summary>Goal: samples/ClusterSingleton shows what its README says. Method: two of its processes.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class SampleTests : Scene
 {
     [Theory]
@@ -24,7 +25,6 @@ public sealed class SampleTests : Scene
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Slow)]
     public async Task The_only_node_is_killed_and_its_successor_at_another_address_writes_after_the_member_ttl()
     {
         await using ToolProcess killed = Start($"--etcd={Endpoint}", "--POD_IP=127.0.0.2");

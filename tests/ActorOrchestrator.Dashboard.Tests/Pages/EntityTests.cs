@@ -9,6 +9,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: operators find an entity, see its state, inbox and errors, and can repair and delete it.
 /// Method: a member runs real entities that reject negative deposits.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class EntityTests(Browser browser) : IClassFixture<Browser>
 {
     private const string Markup = "<img src=x onerror=alert(1)>/?&";

@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: operators see what waits for a job and when schedules run, and can retry, discard, run and pause.
 /// Method: a member runs real jobs that reject negative charges, and two schedules of which one fails.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     : IClassFixture<InboxTests.Bank>, IClassFixture<Browser>
 {

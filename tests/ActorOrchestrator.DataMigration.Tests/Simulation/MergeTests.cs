@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Tests.Simulation;
 /// them once.
 /// Method: whole clusters in virtual time, a pessimistic and an optimistic task side by side.
 /// </summary>
-[Trait(Tier.Name, Tier.Full)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class MergeTests
 {
     public static TheoryData<int> Runs => [.. Seeds.Take(3)];
@@ -25,7 +25,6 @@ public sealed class MergeTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [MemberData(nameof(OneRun))]
     public async Task Copies_of_logs_are_as_good_as_logs_whoever_makes_them(int seed)
     {
@@ -39,7 +38,6 @@ public sealed class MergeTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Slow)]
     [MemberData(nameof(OneRun))]
     public async Task Shards_that_contradict_each_other_wait_until_one_gives_in(int seed)
     {

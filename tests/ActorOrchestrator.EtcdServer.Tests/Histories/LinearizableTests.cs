@@ -11,7 +11,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Histories;
 /// Method: real threads on a server with a folder; <see cref="HistoryCheck"/> looks at what they asked and got. It is
 /// shown to find a lost write, a stale read and a wrong order.
 /// </summary>
-[Trait(Tier.Name, Tier.Full)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class LinearizableTests
 {
     private const int Clients = 6;

@@ -13,7 +13,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// The members compare their data every second, and no other one may be found to differ.
 /// <c>AO_LONG=1</c> runs many more seeds.
 /// </summary>
-[Trait(Tier.Name, Tier.Full)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ClusterChaosTests
 {
     private const int Clients = 4, Faults = 12, Ttl = 2;

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Simulation.Tests.Chaos;
 /// Method: each seed is a cluster, a plan of faults and an order of things, in virtual time. That the laws are looked
 /// at is shown by wrapped loops that break them.
 /// </summary>
-[Trait(Tier.Name, Tier.Full)]
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class ChaosTests
 {
     // Most laws are noticed with the first seeds; this is enough for the rarest.
@@ -36,7 +36,6 @@ public sealed class ChaosTests
     [InlineData(nameof(Law.NothingSilent), "L10")]
     [InlineData(nameof(Law.Contained), "L11")]
     [InlineData(nameof(Law.EndsFirst), "L12")]
-    [Trait(Tier.Name, Tier.Slow)]
     public void A_tree_that_breaks_a_law_is_noticed(string law, string told, int firstSeed = 1)
     {
         string?[] all = [.. Enumerable.Range(firstSeed, SeedsToNotice)

@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Simulation.Tests.Entities;
 /// within its memory and its store, healthy entities answer, and each accepted command is applied once.
 /// Method: seeded mixes on an <see cref="EntityCluster"/>. A state lists its commands, and ends with ballast.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class EntityMixTests
 {
     private const long Quota = 48 << 20;
