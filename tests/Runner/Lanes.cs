@@ -3,7 +3,7 @@ namespace ActorOrchestrator.TestRunner;
 /// <summary>What may run beside a job.</summary>
 internal enum Lane
 {
-    /// <summary>Its tests have real deadlines, but tolerate one other such job.</summary>
+    /// <summary>Its tests have real deadlines, but tolerate a few other such jobs.</summary>
     Shared,
 
     /// <summary>Its tests keep up a load under short leases, so only the background runs beside each of them.</summary>
@@ -19,8 +19,9 @@ internal enum Lane
 /// The background fills that time, and its low priority keeps it from delaying a keep-alive.</remarks>
 internal static class Lanes
 {
+    /// <param name="shared">How many jobs of <see cref="Lane.Shared"/> run at a time.</param>
     public static async Task<ImmutableArray<ProjectResult>> RunAsync(
-        IEnumerable<Job> jobs, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
+        IEnumerable<Job> jobs, int shared, Func<Job, Task<ProjectResult>> run, CancellationToken cancellation)
     {
         Lock gate = new();
         List<Job> left = [.. jobs];
@@ -30,7 +31,7 @@ internal static class Lanes
 
         async Task ForegroundAsync()
         {
-            await Task.WhenAll(DrainAsync(Lane.Shared), DrainAsync(Lane.Shared));
+            await Task.WhenAll(Enumerable.Range(0, shared).Select(_ => DrainAsync(Lane.Shared)));
             await DrainAsync(Lane.Alone);
             await DrainAsync(Lane.Background);
         }

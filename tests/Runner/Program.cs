@@ -103,7 +103,7 @@ async Task<int> RunAsync()
     return report.HasPassed ? 0 : 1;
 
     Task<ImmutableArray<ProjectResult>> RunJobsAsync(ImmutableArray<Job> some) =>
-        Lanes.RunAsync(some, job => dotnet.RunAsync(job, stop.Token), stop.Token);
+        Lanes.RunAsync(some, selection.SharedLanes, job => dotnet.RunAsync(job, stop.Token), stop.Token);
 
     void Stop(PosixSignalContext signal)
     {

@@ -24,6 +24,9 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
 
     public bool IncludesAlone => IsSlow || (IsFiltered && !IsUnit);
 
+    /// <summary>The default tests keep two cores busy with two projects. The slow ones wait more.</summary>
+    public int SharedLanes => IsSlow ? 3 : 2;
+
     /// <summary>The expression that selects the tests of a project that run alone.</summary>
     public string AloneExpression => Narrowed("Tier=Alone");
 

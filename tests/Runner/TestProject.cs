@@ -16,6 +16,9 @@ internal sealed record TestProject(
 
     public bool IsOfLibrary { get; init; }
 
+    /// <summary><c>StartsFirst</c>: its slow tests take five minutes or more.</summary>
+    public bool StartsFirst { get; init; }
+
     /// <summary>Whether its classes without a tier do.</summary>
     public bool NeedsServer => Needs.Any(need => !need.IsSlow);
 
@@ -26,15 +29,18 @@ internal sealed record TestProject(
         .. from folder in Directory.GetDirectories("tests", "*.Tests").Order(StringComparer.Ordinal)
            from file in Directory.GetFiles(folder, "*.csproj")
            let project = Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file))
-           // The longest first, or one core would finish them alone. Those that need many programs are long.
-           orderby project.Needs.Length descending, project.Needs.Count(need => need.IsSlow) descending
+           // The longest first, or one core would finish them alone. Those that need many programs are long too.
+           orderby project.StartsFirst descending, project.Needs.Length descending
            select project with { IsOfLibrary = IsInLibraryFilter(project.Name) },
     ];
 
     public static TestProject Parse(string name, XDocument file)
     {
         bool Says(string property) => file.Descendants(property).Any(value => (bool)value);
-        return new(name, [.. Need.All.Where(need => Says(need.Property))], Says("SlowTests"), Says("OnlyComputes"));
+        return new(name, [.. Need.All.Where(need => Says(need.Property))], Says("SlowTests"), Says("OnlyComputes"))
+        {
+            StartsFirst = Says("StartsFirst"),
+        };
     }
 
     /// <summary>The values of the trait <c>Tier</c> in a built assembly. Asking <c>dotnet test</c> takes seconds.

@@ -22,7 +22,7 @@ public sealed class LanesTests
     [Fact]
     public async Task Two_shared_jobs_run_at_a_time_and_then_each_job_that_runs_alone_beside_the_background()
     {
-        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, RunAsync, CancellationToken.None);
+        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, shared: 2, RunAsync, CancellationToken.None);
 
         Assert.Equal(("s1", "s1 s2", "b1 s1 s2"), (await NextAsync(), await NextAsync(), await NextAsync()));
         Assert.Equal("b1 s2 s3", await AfterAsync("s1"));
@@ -39,7 +39,7 @@ public sealed class LanesTests
     public async Task After_an_interruption_nothing_more_is_started()
     {
         using var stop = new CancellationTokenSource();
-        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, RunAsync, stop.Token);
+        Task<ImmutableArray<ProjectResult>> all = Lanes.RunAsync(Jobs, shared: 2, RunAsync, stop.Token);
 
         await stop.CancelAsync();
         Assert.All(_ends.Values, end => end.SetResult());
