@@ -19,7 +19,9 @@ internal static class Plan
         IEnumerable<TestProject> projects, Selection selection, Func<TestProject, IReadOnlySet<string>> tiersOf)
     {
         List<Job> jobs = [];
-        foreach (TestProject project in projects)
+
+        // A run of the default tests has not built the slow projects.
+        foreach (TestProject project in projects.Where(project => !project.IsSlow || selection.ReachesSlowTier))
         {
             IReadOnlySet<string> tiers = tiersOf(project);
             if (selection.Includes(project, tiers))
@@ -28,7 +30,7 @@ internal static class Plan
                 jobs.Add(new Job(project, lane, selection.ExpressionFor(project)));
             }
 
-            if (selection.IncludesAlone && tiers.Contains("Alone"))
+            if (selection.ReachesSlowTier && tiers.Contains("Alone"))
             {
                 jobs.Add(new Job(project, Lane.Alone, selection.AloneExpression));
             }

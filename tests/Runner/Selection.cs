@@ -22,7 +22,7 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
     /// <summary>Whether a project may have no test that was asked for.</summary>
     public bool IsFiltered => Filter is not null;
 
-    public bool IncludesAlone => IsSlow || (IsFiltered && !IsUnit);
+    public bool ReachesSlowTier => IsSlow || (IsFiltered && !IsUnit);
 
     /// <summary>The default tests keep two cores busy with two projects. The slow ones wait more.</summary>
     public int SharedLanes => IsSlow ? 3 : 2;

@@ -26,6 +26,10 @@ public sealed class PlanTests
         [Lane.Background, Lane.Shared, Lane.Shared, Lane.Shared, Lane.Alone],
         PlanOf(There, "--filter a").Select(job => job.Lane));
 
+    [Fact]
+    public void The_default_tests_do_not_need_the_assembly_of_a_slow_project() => Assert.Empty(Plan.Of(
+        [new("Packing", [], IsSlow: true)], Selection.Parse([]), _ => throw new FileNotFoundException()));
+
     [Theory]
     [InlineData("")]
     [InlineData("--slow")]
