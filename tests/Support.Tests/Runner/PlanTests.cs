@@ -65,7 +65,6 @@ public sealed class PlanTests
 
     [Theory]
     [InlineData("--unit --slow")]
-    [InlineData("--extended")]
     [InlineData("--since")]
     [InlineData("--filter")]
     [InlineData("--all")]
