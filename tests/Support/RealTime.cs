@@ -6,13 +6,22 @@ namespace ActorOrchestrator.TestSupport;
 /// <summary>Waiting by the machine's clock: real servers know no other.</summary>
 public static class RealTime
 {
-    /// <summary>No test asserts on it. It only ends a run that hangs, with a message instead of in silence.</summary>
+    /// <summary>No test asserts on it. It only ends a run that hangs, with a message instead of in silence. Each
+    /// deadline that a passing test does not reach comes from here.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    /// <summary><see cref="Patience"/> as <c>ao</c> and HOCON read it.</summary>
+    public static readonly string PatienceText = $"{Patience.TotalSeconds:0}s";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan MaxPollInterval = TimeSpan.FromMilliseconds(250);
 
     public static TimeProvider Clock => TimeProvider.System;
+
+    /// <summary>The HOCON for a class that derives from Akka's TestKit, whose own default is three seconds.</summary>
+    /// <param name="more">Further settings.</param>
+    public static string TestKitSettings(string more = "") =>
+        $"akka.test.single-expect-default = {PatienceText}\n{more}";
 
     /// <summary>Waits for a signal that must come.</summary>
     /// <param name="signal">What is waited for.</param>

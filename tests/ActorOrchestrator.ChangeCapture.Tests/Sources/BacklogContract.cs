@@ -35,7 +35,7 @@ public sealed class BacklogContract(PlainServer fixture) : IClassFixture<PlainSe
         var spec = FeedDefinition.Parse($"name: f\n{Rig.Source(Server)}{feed}\nsink: {{ type: file, folder: out }}")
             .Resolve(Environment.GetEnvironmentVariable);
         IChangeSource source = new SourceContext(spec, null!, RealTime.Clock) { ServerId = 9, Room = () => 5 }.Open();
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1), RealTime.Clock);
+        using var limit = new CancellationTokenSource(RealTime.Patience, RealTime.Clock);
         Cursor stored =
             await source.BeginAsync(new() { Snapshots = [new() { Tables = SnapshotPlan.Everything }] }, limit.Token);
         List<Change> sent = [];

@@ -34,7 +34,7 @@ internal sealed class Rig : IAsyncDisposable
 
     public IServiceProvider Services => _host.Services;
 
-    public IEtcdClient Etcd => _etcd ??= Connect($"{Services.GetRequiredService<EtcdAddress>()}");
+    public IEtcdClient Etcd => _etcd ??= TestClient.Connect($"{Services.GetRequiredService<EtcdAddress>()}");
 
     public FeedClient Feeds => new(Etcd);
 
@@ -98,12 +98,6 @@ internal sealed class Rig : IAsyncDisposable
     }
 
     // The first TLS handshake of a process can take seconds while other tests start their servers.
-    private static EtcdClient Connect(string address) => new(new EtcdClientOptions
-    {
-        Endpoints = { EtcdEndpoint.Parse(address) },
-        ConnectTimeout = RealTime.Patience,
-        CallDeadline = RealTime.Patience,
-    });
 }
 
 /// <summary>A server that a feed can read.</summary>

@@ -291,7 +291,7 @@ public sealed class DashboardTests : IAsyncLifetime
     /// <summary>The first member, at the first look of the dashboard at which it answers.</summary>
     private async Task<JsonNode> AnsweringMemberAsync(DashboardServer server)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30), Client.Time);
+        using var patience = new CancellationTokenSource(RealTime.Patience, Client.Time);
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{server.Address}api/v1/cluster/events");
         request.Headers.Add("Accept", "text/event-stream");
         using HttpResponseMessage stream = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);

@@ -50,7 +50,7 @@ public sealed class ClusterObserverTests : IAsyncLifetime
         TaskCompletionSource<long> unasked = await NextAsync();
         _clock.Now = Limits.Linger;
         unasked.SetResult(2);
-        await _clock.ReadLate.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        await _clock.ReadLate.Task.WaitAsync(RealTime.Patience);
 
         // Had it gone on polling, look 2 would be the answer.
         Task<Look> woken = _observer.LookAsync(default);
@@ -76,7 +76,7 @@ public sealed class ClusterObserverTests : IAsyncLifetime
     }
 
     private Task<TaskCompletionSource<long>> NextAsync() =>
-        _begun.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+        _begun.Reader.ReadAsync().AsTask().WaitAsync(RealTime.Patience);
 
     private sealed class Clock : TimeProvider
     {

@@ -20,7 +20,7 @@ public sealed class Browser : IAsyncLifetime
         string program = Environment.GetEnvironmentVariable("AO_CHROMIUM")
             ?? Names.Select(Prerequisites.Find).FirstOrDefault(path => path is not null)
             ?? throw Prerequisites.Missing("Chromium");
-        Assertions.SetDefaultExpectTimeout(30_000);
+        Assertions.SetDefaultExpectTimeout((float)RealTime.Patience.TotalMilliseconds);
         _driver = await Playwright.CreateAsync();
         _chromium = await _driver.Chromium.LaunchAsync(new()
         {
@@ -49,6 +49,7 @@ public sealed class Browser : IAsyncLifetime
             // A test's certificate is self-signed.
             IgnoreHTTPSErrors = true,
         });
+        context.SetDefaultTimeout((float)RealTime.Patience.TotalMilliseconds);
         var tab = new Tab(await context.NewPageAsync(), app.Address);
         await tab.Page.GotoAsync($"{app.Address}/ao#/{page}");
         return tab;

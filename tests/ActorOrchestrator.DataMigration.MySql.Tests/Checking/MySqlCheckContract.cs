@@ -261,7 +261,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
         ConnectorSet connectors = new MigrationWorkerOptions("w", servers.Folder).WithMySql().Connectors;
         await using ISubtaskRunner runner = new RunnerFactory(new(time), new FolderFiles(), connectors).Create(
             new RunnerSetting(TaskSplitter.Split(task, _ => Source)[0], 1, Path.Combine(servers.Folder, "w"), time));
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var patience = new CancellationTokenSource(RealTime.Patience);
         StepOutcome outcome = await runner.OpenAsync(patience.Token);
         while (outcome is not StepOutcome.Finished)
         {

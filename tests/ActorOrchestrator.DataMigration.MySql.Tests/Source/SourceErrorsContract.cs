@@ -185,7 +185,7 @@ public sealed class SourceErrorsContract(SourceServers servers)
 
     private async Task PurgeAsync(Subtask subtask)
     {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var deadline = new CancellationTokenSource(RealTime.Patience);
         while ((await servers.Upstream.QueryAsync("SHOW BINARY LOGS", deadline.Token)) is [_, .., var last])
         {
             // A server keeps a file until its readers and its engine have let go of it.

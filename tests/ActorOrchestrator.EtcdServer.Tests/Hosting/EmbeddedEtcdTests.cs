@@ -27,7 +27,7 @@ public sealed class EmbeddedEtcdTests : IDisposable
             await using var outside = TestClient.Connect(first.Address!.ToString());
             await outside.Kv.PutAsync("a", "1");
             await using var inside = new EtcdClient(
-                new EtcdClientOptions { Endpoints = { first.Address.Endpoints[0] } }, first.OpenTransport());
+                TestClient.Options($"{first.Address}"), first.OpenTransport());
             Assert.Equal("1", (await inside.Kv.GetAsync("a"))!.Value.ToStringUtf8());
             address = first.Address.ToString();
             member = (await inside.Maintenance.StatusAsync()).Header.MemberId;

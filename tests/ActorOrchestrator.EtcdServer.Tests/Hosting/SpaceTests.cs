@@ -173,7 +173,7 @@ public sealed class SpaceTests : IDisposable
     private sealed class Store(EmbeddedEtcd server) : IAsyncDisposable
     {
         public EtcdClient Client { get; } =
-            new(new EtcdClientOptions { Endpoints = { server.Address!.Endpoints[0] } }, server.OpenTransport());
+            new(TestClient.Options($"{server.Address}"), server.OpenTransport());
 
         public async Task WriteAsync(int count, int bytes, Func<int, string>? key = null)
         {

@@ -43,7 +43,7 @@ public sealed class TlsTests : IDisposable
         _folder.Write("server", "127.0.0.1");
         _folder.Write("client", "me");
         await using WireServer server = await StartAsync(Files with { ClientCaFile = _folder.PathOf("client.pem") });
-        var options = new EtcdClientOptions { CallDeadline = TimeSpan.FromSeconds(20) };
+        var options = new EtcdClientOptions { CallDeadline = RealTime.Patience };
         options.Endpoints.Add(server.Listener.Endpoints[0]);
         options.Tls.CaFile = Files.CertificateFile;
         await using (var stranger = new EtcdClient(options))

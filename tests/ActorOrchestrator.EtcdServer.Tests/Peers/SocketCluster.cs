@@ -58,8 +58,7 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
 
     public EtcdClient Connect(EmbeddedEtcd server)
     {
-        var client = new EtcdClient(
-            new EtcdClientOptions { Endpoints = { server.Address!.Endpoints[0] }, CallDeadline = RealTime.Patience });
+        EtcdClient client = TestClient.Connect($"{server.Address!.Endpoints[0]}");
         _started.Insert(0, client);
         return client;
     }

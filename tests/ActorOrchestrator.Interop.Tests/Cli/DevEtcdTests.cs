@@ -84,12 +84,7 @@ public sealed class DevEtcdTests : IDisposable
         return EtcdProgram.Real();
     }
 
-    private static EtcdClient PatientClientOf(DevEtcd etcd) => new(new EtcdClientOptions
-    {
-        Endpoints = { etcd.Members[0].Endpoint },
-        ConnectTimeout = RealTime.Patience,
-        CallDeadline = RealTime.Patience,
-    });
+    private static EtcdClient PatientClientOf(DevEtcd etcd) => TestClient.Connect($"{etcd.Members[0].Endpoint}");
 
     private static async Task UntilAsync(IEtcdClient client, DevEtcd etcd, params EtcdRole[] roles)
     {

@@ -121,9 +121,7 @@ public sealed class EtcdCtlElectionTests(OneServer servers) : IClassFixture<OneS
 
     private async Task RunAsync(Func<EtcdCtl, IEtcdClient, Task> test)
     {
-        var options = new EtcdClientOptions();
-        options.Endpoints.Add(servers.Server.Endpoint);
-        await using var client = new EtcdClient(options);
+        await using var client = TestClient.Connect($"{servers.Server.Endpoint}");
         await test(new EtcdCtl(servers.Server), client);
     }
 }

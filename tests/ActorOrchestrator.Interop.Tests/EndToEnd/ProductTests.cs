@@ -67,7 +67,7 @@ public sealed class ProductTests : IAsyncLifetime
             mysql-instances: [{ source-id: east, block-allow-list: shop }]
             block-allow-list: { shop: { do-dbs: [shop] } }
             """);
-        await _ao.RunAsync("task wait shop --caught-up --timeout 2m", Endpoints);
+        await _ao.RunAsync("task wait shop --caught-up", Endpoints);
 
         await StopAsync(first);
         await source.ExecuteAsync(
@@ -78,7 +78,7 @@ public sealed class ProductTests : IAsyncLifetime
         await RealTime.Eventually(async () => Assert.Equal(
             ["1,copied,", "3,logged,7"],
             (await target.QueryAsync("SELECT * FROM shop.items ORDER BY id")).Select(row => string.Join(',', row))));
-        await _ao.RunAsync("task verify shop --timeout 2m", Endpoints);
+        await _ao.RunAsync("task verify shop", Endpoints);
     }
 
     [Fact]
@@ -143,6 +143,6 @@ public sealed class ProductTests : IAsyncLifetime
     {
         string file = _ao.In("submitted.yaml");
         await File.WriteAllTextAsync(file, yaml);
-        await _ao.RunAsync($"{command} --timeout 2m", [file, .. Endpoints]);
+        await _ao.RunAsync(command, [file, .. Endpoints]);
     }
 }

@@ -119,7 +119,7 @@ public sealed class GoldenTests
         public static async Task<Running> StartAsync(EtcdBinary binary)
         {
             ServerProcess server = await ServerProcess.StartAsync(new() { Binary = binary });
-            var client = new EtcdClient(new EtcdClientOptions { Endpoints = { server.Endpoint } });
+            var client = TestClient.Connect($"{server.Endpoint}");
             var version = Version.Parse((await client.Maintenance.StatusAsync()).Version);
             return new(server, client, version, binary != EtcdBinary.Embedded);
         }

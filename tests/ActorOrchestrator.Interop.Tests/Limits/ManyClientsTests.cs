@@ -43,10 +43,5 @@ public sealed class ManyClientsTests
         await client.Kv.PutAsync("/many/7", "2");
     }
 
-    private static EtcdClient Connect(ServerProcess server) => new(new EtcdClientOptions
-    {
-        Endpoints = { server.Endpoint },
-        CallDeadline = RealTime.Patience,
-        ConnectTimeout = RealTime.Patience,
-    });
+    private static EtcdClient Connect(ServerProcess server) => TestClient.Connect($"{server.Endpoint}");
 }

@@ -116,10 +116,5 @@ public sealed class ServerLimitTests
         });
     }
 
-    private static EtcdClient Connect(ServerProcess server)
-    {
-        var options = new EtcdClientOptions();
-        options.Endpoints.Add(server.Endpoint);
-        return new EtcdClient(options);
-    }
+    private static EtcdClient Connect(ServerProcess server) => TestClient.Connect($"{server.Endpoint}");
 }

@@ -56,7 +56,7 @@ public sealed class BinlogExpiryTests : IDisposable
     {
         foreach (string command in commands)
         {
-            (int exit, string output) = await _ao.TryAsync($"{command} --timeout 90s --endpoints {etcd.Endpoint}");
+            (int exit, string output) = await _ao.TryAsync($"{command} --endpoints {etcd.Endpoint}");
             Assert.True(exit == ExitCodes.Done, $"ao {command}: {output}");
         }
     }

@@ -31,13 +31,7 @@ internal sealed class AoShell : IDisposable
             In = Stream.Null,
             Time = RealTime.Clock,
             Folder = _folder.FullName,
-            Connect = options =>
-            {
-                options.CallDeadline = command.Contains("--timeout", StringComparison.Ordinal)
-                    ? options.CallDeadline
-                    : RealTime.Patience;
-                return new EtcdClient(options);
-            },
+            Variable = name => name is "AO_TIMEOUT" ? RealTime.PatienceText : null,
         };
         int exit = await Ao.RunAsync([.. command.Split(' '), .. more], shell, CancellationToken.None);
         return (exit, output.ToString());

@@ -179,5 +179,5 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
     }
 
     private Task<(int Exit, string Output)> TryAsync(string command) =>
-        _ao.TryAsync($"{command} --timeout 90s --endpoints {_etcd.Endpoint}");
+        _ao.TryAsync($"{command} --endpoints {_etcd.Endpoint}");
 }

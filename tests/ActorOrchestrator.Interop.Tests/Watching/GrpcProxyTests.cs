@@ -80,10 +80,5 @@ public sealed class GrpcProxyTests : IAsyncLifetime
         await client.DisposeAsync();
     }
 
-    private EtcdClient Connect()
-    {
-        var options = new EtcdClientOptions();
-        options.Endpoints.Add(_endpoint);
-        return new EtcdClient(options);
-    }
+    private EtcdClient Connect() => TestClient.Connect($"{_endpoint}");
 }

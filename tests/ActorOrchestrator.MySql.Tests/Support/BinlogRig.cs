@@ -7,7 +7,7 @@ namespace ActorOrchestrator.MySql.Tests.Support;
 [Collection(nameof(BinlogServer))]
 public abstract class BinlogRig(BinlogServer fixture) : IAsyncLifetime
 {
-    private readonly CancellationTokenSource _patience = new(TimeSpan.FromMinutes(3));
+    private readonly CancellationTokenSource _patience = new(2 * RealTime.Patience);
     private uint _lastId;
 
     internal LocalServer Server => fixture.Server;

@@ -48,6 +48,7 @@ public sealed class JobDrainTests
         await cluster.AdvanceAsync(Second);
 
         Assert.True(first.IsCompleted && second.IsCompleted);
+        Assert.All(await Task.WhenAll(first, second), reply => Assert.IsType<Drained>(reply));
     }
 
     [Fact]

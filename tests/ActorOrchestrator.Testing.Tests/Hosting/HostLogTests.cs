@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorOrchestrator.Testing.Tests.Hosting;
 
 /// <summary>Goal: a test can expect what its application logs. Method: the loggers of a single host.</summary>
-public sealed class HostLogTests() : TestKit("akka.test.single-expect-default = 30s")
+public sealed class HostLogTests() : TestKit(RealTime.TestKitSettings())
 {
     [Fact]
     public async Task Information_of_the_application_reaches_an_event_filter_and_that_of_the_library_does_not()

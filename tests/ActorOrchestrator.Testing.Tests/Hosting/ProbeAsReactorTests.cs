@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Testing.Tests.Hosting;
 /// Goal: a probe plays the reactor, as docs/library/testing.md shows it.
 /// Method: the guide's code is cut from here.
 /// </summary>
-public sealed class ProbeAsReactorTests() : TestKit("akka.test.single-expect-default = 2m")
+public sealed class ProbeAsReactorTests() : TestKit(RealTime.TestKitSettings())
 {
     private static readonly KeyPrefix Prefix = KeyPrefix.Of("/shop/");
 

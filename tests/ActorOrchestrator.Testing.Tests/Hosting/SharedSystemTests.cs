@@ -5,7 +5,7 @@ using Akka.TestKit.Xunit2;
 namespace ActorOrchestrator.Testing.Tests.Hosting;
 
 /// <summary>Goal: the actor system of a TestKit outlives a host. Method: two hosts, one after the other.</summary>
-public sealed class SharedSystemTests() : TestKit("akka.test.single-expect-default = 60s")
+public sealed class SharedSystemTests() : TestKit(RealTime.TestKitSettings())
 {
     [Fact]
     public async Task A_second_host_starts_in_the_same_actor_system_and_its_singleton_answers()

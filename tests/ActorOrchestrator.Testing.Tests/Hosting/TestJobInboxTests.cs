@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Testing.Tests.Hosting;
 /// Goal: a test delivers commands and reminders to one actor or method, and sees what its saves commit.
 /// Method: a <see cref="TestJob{TValue, TCheckpoint}"/> under Akka's TestKit.
 /// </summary>
-public sealed class TestJobInboxTests() : TestKit("akka.loglevel = OFF")
+public sealed class TestJobInboxTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = OFF"))
 {
     [Fact]
     public async Task An_actor_commits_its_state_its_commands_and_its_reminder_with_each_acknowledgement()

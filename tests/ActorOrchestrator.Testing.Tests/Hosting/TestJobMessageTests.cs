@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Testing.Tests.Hosting;
 /// Goal: a test job refuses the commands and reminders that production refuses, and no others.
 /// Method: a <see cref="TestJob{TValue, TCheckpoint}"/> whose actor counts its deliveries.
 /// </summary>
-public sealed class TestJobMessageTests() : TestKit("akka.loglevel = WARNING")
+public sealed class TestJobMessageTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = WARNING"))
 {
     private readonly TestJob<string, long> _job = new("ann");
 

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Testing.Tests.Hosting;
 /// Goal: a test job works with the dispatchers, filters, timers and clocks that tests use.
 /// Method: a <see cref="TestJob{TValue, TCheckpoint}"/> under Akka's TestKit.
 /// </summary>
-public sealed class TestJobTestKitTests() : TestKit("akka.loglevel = WARNING")
+public sealed class TestJobTestKitTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = WARNING"))
 {
     private readonly TestJob<string, long> _job = new("ann");
 

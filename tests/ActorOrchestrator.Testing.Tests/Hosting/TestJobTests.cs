@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Testing.Tests.Hosting;
 /// Goal: an actor meets in a <see cref="TestJob{TValue, TCheckpoint}"/> what it meets in a real job.
 /// Method: one actor under Akka's TestKit.
 /// </summary>
-public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.single-expect-default = 2m")
+public sealed class TestJobTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = OFF"))
 {
     private readonly Journal _journal = new();
 

@@ -76,7 +76,7 @@ public sealed class HoconFileTests : IDisposable
         var options = new OrchestratorOptions();
         string path = Write(text.ToString());
         await Task.Run(() => OptionLayers.Apply(
-            "bank", options.WithHocon(path), new System.Collections.Hashtable())).WaitAsync(Hosts.Long * 3);
+            "bank", options.WithHocon(path), new System.Collections.Hashtable())).WaitAsync(RealTime.Patience / 2);
 
         Assert.Equal(line.StartsWith("other", StringComparison.Ordinal) ? 0 : Keys, options.Faults.Count);
     }

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Entities;
 /// Goal: what people write out of habit from C# and Akka works in an entity, or is refused.
 /// Method: one host in the actor system of the test.
 /// </summary>
-public sealed class EntityHabitActorTests() : TestKit("akka.loglevel = OFF"), IAsyncLifetime
+public sealed class EntityHabitActorTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = OFF")), IAsyncLifetime
 {
     private TestHosts _host = null!;
 

@@ -16,7 +16,7 @@ namespace ActorOrchestrator.Tests.Entities;
 /// Method: one host in the actor system of the test.
 /// </summary>
 public sealed class EntityTestKitTests()
-    : TestKit("akka.test.single-expect-default = 60s, akka.loglevel = ERROR"), IAsyncLifetime
+    : TestKit(RealTime.TestKitSettings("akka.loglevel = ERROR")), IAsyncLifetime
 {
     // No other class uses it, because metrics and traces are shared by the process.
     private const string Kind = "kit-counters";

@@ -9,7 +9,8 @@ namespace ActorOrchestrator.Tests.Entities;
 /// Goal: each form of a typed handler works, and what the compiler cannot check is refused at the start or at once.
 /// Method: one host in the actor system of the test.
 /// </summary>
-public sealed class TypedEntityTests() : TestKit("akka.loglevel = WARNING, akka.test.filter-leeway = 60s")
+public sealed class TypedEntityTests()
+    : TestKit(RealTime.TestKitSettings($"akka.loglevel = WARNING, akka.test.filter-leeway = {RealTime.PatienceText}"))
 {
     [Fact]
     public async Task Each_form_of_a_handler_is_awaited_and_the_check_stores_nothing()

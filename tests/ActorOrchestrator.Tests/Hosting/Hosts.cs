@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Tests.Hosting;
 internal static class Hosts
 {
     /// <summary>Longer than anything here takes; a test that waits for it has failed.</summary>
-    public static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan Long = RealTime.Patience;
 
     public static KeyPrefix Prefix { get; } = KeyPrefix.Of("/bank/");
 

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Tests.Hosting;
 /// Goal: an actor can be the reactor, with the barrier, the fence and the budget of a function.
 /// Method: a probe plays it, or an actor that misbehaves.
 /// </summary>
-public sealed class ReactorActorTests : TestKit
+public sealed class ReactorActorTests() : TestKit(RealTime.TestKitSettings())
 {
     private static readonly KeyFamily<string, long> Stock =
         KeySchema.Under(Hosts.Prefix).Table<string, long>("stock/{item}", Codec.Int64);

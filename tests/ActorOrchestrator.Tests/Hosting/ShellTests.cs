@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Tests.Hosting;
 /// Goal: an application's actor below an orchestrator hears what happens, can ask, and is started again alone.
 /// Method: an orchestrator in the test's actor system, whose etcd refuses connections; the shell tells the test.
 /// </summary>
-public sealed class ShellTests : TestKit
+public sealed class ShellTests() : TestKit(RealTime.TestKitSettings())
 {
     [Fact]
     public async Task A_shell_can_ask_hears_events_and_comes_back()

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Hosting;
 /// Goal: an id or an exception's message cannot add a line to a host's log or health text, or drive a terminal.
 /// Method: an entity throws what it is sent; the host's log is published in the actor system of the test.
 /// </summary>
-public sealed class UserTextHostTests() : TestKit("akka.test.single-expect-default = 60s, akka.loglevel = ERROR")
+public sealed class UserTextHostTests() : TestKit(RealTime.TestKitSettings("akka.loglevel = ERROR"))
 {
     private const string Raw = "a\e\n\u202e";
     private const string Shown = @"a\x1b\x0a\u202e";

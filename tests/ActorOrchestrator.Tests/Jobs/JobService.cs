@@ -19,8 +19,7 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
 
     public RecordingLog Log { get; } = new();
 
-    public IEtcdClient Etcd { get; } = new EtcdClient(
-        new EtcdClientOptions { Endpoints = { etcd.Address!.Endpoints[0] } }, etcd.OpenTransport());
+    public IEtcdClient Etcd { get; } = new EtcdClient(TestClient.Options($"{etcd.Address}"), etcd.OpenTransport());
 
     public IHost this[string member] => _hosts[member];
 

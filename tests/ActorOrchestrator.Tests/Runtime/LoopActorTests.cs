@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Tests.Runtime;
 /// Goal: actors give loops what the simulation gives them: messages, reminders, children and the cause of their end.
 /// Method: the product's actors with loops of the test, which do what a message tells them.
 /// </summary>
-public sealed class LoopActorTests : TestKit
+public sealed class LoopActorTests() : TestKit(RealTime.TestKitSettings())
 {
     [Fact]
     public async Task A_parent_learns_what_a_child_threw_and_all_children_end()

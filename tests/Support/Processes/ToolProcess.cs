@@ -62,7 +62,7 @@ public sealed class ToolProcess : IAsyncDisposable
         info.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000";
 
         // A test that waits for a command of ao to give up passes --timeout.
-        info.Environment["AO_TIMEOUT"] = $"{RealTime.Patience.TotalSeconds:0}s";
+        info.Environment["AO_TIMEOUT"] = RealTime.PatienceText;
         foreach ((string name, string value) in environment ?? ImmutableDictionary<string, string>.Empty)
         {
             info.Environment[name] = value;

@@ -185,7 +185,7 @@ public sealed class SnapshotTests : IDisposable
         new AoOnModel { Folder = _folder.FullName }.Run(["store", "snapshot", .. words.Split(' ')]).Error;
 
     private static EtcdClient Connect(EmbeddedEtcd server) =>
-        new(new EtcdClientOptions { Endpoints = { EtcdEndpoint.Parse("http://here") } }, server.OpenTransport());
+        new(TestClient.Options("http://here"), server.OpenTransport());
 
     private Task<EmbeddedEtcd> StartAsync(string folder)
     {

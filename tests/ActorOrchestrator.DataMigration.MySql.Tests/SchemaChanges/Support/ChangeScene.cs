@@ -44,7 +44,7 @@ internal sealed class ChangeScene(LocalServer server, ShardMode mode) : IDisposa
             }
         }
 
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(3));
+        using var patience = new CancellationTokenSource(2 * RealTime.Patience);
         await using ISubtaskRunner runner = Runner();
         StepOutcome outcome = await runner.OpenAsync(patience.Token);
         while (outcome is not StepOutcome.Failed && (outcome is not StepOutcome.Idle

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary>A source without a runner, for tests that look at its events. Its tables never change.</summary>
 internal sealed class BareSource : ISourceTracker, IAsyncDisposable
 {
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(TestRun.IsLong ? 60 : 3));
+    private readonly CancellationTokenSource _deadline = new((TestRun.IsLong ? 30 : 2) * RealTime.Patience);
     private readonly string _schema;
 
     public BareSource(Subtask subtask) => (_schema, Source) = (

@@ -16,7 +16,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary>The real runner with the real source and target, stepped by a test, on a database of its own.</summary>
 internal sealed class Subtask : IAsyncDisposable
 {
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(TestRun.IsLong ? 60 : 3));
+    private readonly CancellationTokenSource _deadline = new((TestRun.IsLong ? 30 : 2) * RealTime.Patience);
     private ISubtaskRunner? _runner;
     private string _cleanUp = "";
 

@@ -25,7 +25,7 @@ public sealed class EventPumpTests
         _rig.Target.Batching = new BatchOptions(Rows: 10, ReadsAhead: true);
         _rig.Target.BeforeCommit = batch => batch.Rows.IsEmpty ? Task.CompletedTask : read.Task;
 
-        await _rig.WorkAsync().WaitAsync(TimeSpan.FromSeconds(30), MigrationDefaults.Clock);
+        await _rig.WorkAsync().WaitAsync(RealTime.Patience, MigrationDefaults.Clock);
 
         Assert.Equal([0, 10, 10, 5], _rig.Target.Batches.Select(batch => batch.Rows.Length));
     }

@@ -155,7 +155,7 @@ public sealed class TlsTests : IDisposable
     private EtcdTlsOptions Trusting() => new() { CaFile = _certificates.CaFile };
 
     private static NetworkTransport Transport(EtcdTlsOptions tls) =>
-        new(new EtcdClientOptions { Tls = tls, ConnectTimeout = TimeSpan.FromSeconds(20) });
+        new(new EtcdClientOptions { Tls = tls, ConnectTimeout = RealTime.Patience });
 
     private static async Task<CallEnd> PutAsync(EtcdEndpoint endpoint, EtcdTlsOptions tls, int valueBytes = 0)
     {

@@ -65,7 +65,7 @@ internal sealed class KillableCluster(EtcdEndpoint etcd) : IAsyncDisposable
         using var ao = new AoShell();
         while (true)
         {
-            (int exit, string output) = await ao.TryAsync($"dm status -o json --endpoints {etcd} --timeout 50s");
+            (int exit, string output) = await ao.TryAsync($"dm status -o json --endpoints {etcd}");
             Assert.True(exit is ExitCodes.Done or ExitCodes.Unhealthy, output);
             JsonNode[] all =
                 [.. JsonNode.Parse(output.Split('\n').First(line => line is ['[', ..]))!.AsArray().Select(one => one!)];
