@@ -78,10 +78,18 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
         await Jobs(member).PutAsync(id, value);
         await Jobs(member).PauseAsync(id);
         await UntilAsync(id, job => job.State is JobState.Paused);
-        await RealTime.UntilAsync(async () =>
-            await Record.ExceptionAsync(() => Jobs(member).MoveAsync(id, member)) is null);
+        await MoveAsync(id, member);
         await Jobs(member).ResumeAsync(id);
         await UntilAsync(id, job => member.Equals(job.Member, StringComparison.Ordinal));
+    }
+
+    /// <summary>A host that has just started may not have offered its kinds yet, and a move to it would be refused.
+    /// </summary>
+    public async Task MoveAsync(string id, string member)
+    {
+        string offer = $"/app/__ao__/jobs/plan/offer/{member}";
+        await RealTime.UntilAsync(async () => await Etcd.Kv.GetAsync(offer) is not null);
+        await Jobs(member).MoveAsync(id, member);
     }
 
     public async Task<string> UntilHealthAsync(

@@ -21,7 +21,7 @@ public sealed class MessageTests
 
         foreach (string member in (string[])["c", "a", "b", "c"])
         {
-            await service.Jobs().MoveAsync("x", member);
+            await service.MoveAsync("x", member);
             await RealTime.UntilAsync(
                 () =>
                 {
