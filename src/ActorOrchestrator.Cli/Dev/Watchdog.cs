@@ -9,8 +9,8 @@ namespace ActorOrchestrator.Cli.Dev;
 /// lacks it, and under Wine 8, where the tests for Windows run, it made the start of a node fail.</remarks>
 internal sealed class Watchdog : IDisposable
 {
-    // $0 is the process to end: at once, since nobody is left who would wait for it. Signals of the terminal reach the
-    // shell, too, and must not end it before its time.
+    // $0 is the process to end: at once, since nobody is left who would wait for it. A signal to all processes of a
+    // service reaches the shell too, and must not end it before its time.
     private const string Script = "trap '' INT TERM HUP; read -r _; kill -KILL \"$0\" 2>/dev/null";
 
     private readonly Process? _shell;
@@ -30,6 +30,9 @@ internal sealed class Watchdog : IDisposable
         {
             RedirectStandardInput = true,
             UseShellExecute = false,
+
+            // In the process group of ao dev, the shell would be killed together with it, as by "kill -9 %1".
+            StartDetached = true,
         }));
     }
 

@@ -7,6 +7,7 @@ public static class Signals
 {
     public const int HangUp = 1;
     public const int Interrupt = 2;
+    public const int Killed = 9;
     public const int Terminate = 15;
     public const int Continue = 18;
     public const int Stop = 19;
