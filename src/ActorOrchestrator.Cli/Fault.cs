@@ -48,10 +48,10 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         Workaround = $"Is etcd running there? Choose another with --endpoints: {endpoints} comes from {from}.",
     };
 
-    /// <summary>The same for the etcd that <c>ao dev</c> started, whose address does not come from a setting.</summary>
+    /// <summary>The same for an etcd that the command has started, whose address is not a setting.</summary>
     public Fault AskedAtOwnEtcd() => Exit is not ExitCodes.Unreachable ? this : this with
     {
-        Workaround = "The etcd that ao dev started has exited or is too slow. Run the command again; on a busy "
+        Workaround = "The etcd that this command started has exited or is too slow. Run it again; on a busy "
             + "machine, add --timeout 2m.",
     };
 

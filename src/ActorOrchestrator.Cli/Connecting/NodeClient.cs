@@ -64,8 +64,9 @@ internal sealed class NodeClient : IDisposable
         }
         catch (ApiException silent)
         {
+            string where = string.IsNullOrEmpty(member.Address) ? "" : $" at {member.Address}";
             throw new CliException(
-                "AO-CLI-9201", $"The member {member.Id} does not answer at {member.Address}: {silent.Message}.",
+                "AO-CLI-9201", $"The member {member.Id} does not answer{where}: {silent.Message}.",
                 exit: ExitCodes.Unreachable);
         }
     }

@@ -64,6 +64,6 @@ public sealed class DevSettingTests
 
         Fault fault = DevVerb.FaultOf(failure, setting);
 
-        Assert.StartsWith("The etcd that ao dev started", fault.Workaround, StringComparison.Ordinal);
+        Assert.StartsWith("The etcd that this command started", fault.Workaround, StringComparison.Ordinal);
     }
 }

@@ -56,6 +56,10 @@ internal sealed class FeedRun : FeedVerb
                 new Call(call.Arguments, call.Settings with { Endpoints = server.Address! }, call.Shell), keys, feeds,
                     stop);
         }
+        catch (EtcdException failed)
+        {
+            throw new CliException(Fault.Of(failed).AskedAtOwnEtcd());
+        }
         finally
         {
             DevFolder.Clear(call.Shell.Folder);
