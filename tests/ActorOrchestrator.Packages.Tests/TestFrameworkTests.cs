@@ -47,7 +47,7 @@ public sealed class TestFrameworkTests(PackedFeed feed)
           </PropertyGroup>
           <ItemGroup>
             <PackageReference Include="Akka.TestKit.Xunit" VersionOverride="$(AkkaVersion)" />
-            <PackageReference Include="xunit.v3" VersionOverride="4.0.3" />
+            <PackageReference Include="xunit.v3" VersionOverride="4.0.4" />
           </ItemGroup>
         </Project>
         """;
