@@ -30,7 +30,7 @@ const string Help = """
       docs                  builds the manual and the API reference as a web site in artifacts/site
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it
-      install               installs the missing programs of all tests, as root; only some slow tests need that
+      install               installs the programs of all tests system-wide, as root; only some slow tests need that
       build                 compiles everything with the analyzers, which run and test leave out
       restore, help
     """;

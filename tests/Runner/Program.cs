@@ -24,11 +24,15 @@ catch (FormatException wrong)
     return 2;
 }
 
-string? path = Environment.GetEnvironmentVariable("PATH");
-Environment.SetEnvironmentVariable("PATH", path + Path.PathSeparator + Path.Combine(Need.Cache, "bin"));
+// "install" is about the system, so what was unpacked into the cache does not count for it.
+bool isSystemWide = args[0] is "install";
+if (!isSystemWide)
+{
+    string? path = Environment.GetEnvironmentVariable("PATH");
+    Environment.SetEnvironmentVariable("PATH", path + Path.PathSeparator + Path.Combine(Need.Cache, "bin"));
+}
 
 bool isCi = Environment.GetEnvironmentVariable("CI")?.ToLowerInvariant() is not (null or "" or "0" or "false");
-bool isSystemWide = args[0] is "install";
 return args[0] is "run" ? await RunAsync() : Install();
 
 int Install()
