@@ -96,8 +96,6 @@ internal sealed class Rig : IAsyncDisposable
         await (_etcd?.DisposeAsync() ?? default);
         await ((IAsyncDisposable)_host).DisposeAsync();
     }
-
-    // The first TLS handshake of a process can take seconds while other tests start their servers.
 }
 
 /// <summary>A server that a feed can read.</summary>
