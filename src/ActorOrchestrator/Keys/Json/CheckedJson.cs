@@ -103,6 +103,15 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         };
     }
 
+    /// <summary>Reads what a person has written, in which an unknown member is a mistake.</summary>
+    public T ReadStrictly(ReadOnlySpan<byte> from)
+    {
+        ReadOnlySpan<byte> json = Versions.ToCurrent(from, out _);
+        return JsonReadCheck.Find(json, _shape.Value, JsonRole.Command) is { } loss
+            ? throw new FormatException($"{loss}")
+            : _json.Read(json);
+    }
+
     /// <summary>Reads a value as if no member had been renamed.</summary>
     public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(Versions.ToCurrent(from, out _));
 
