@@ -7,7 +7,7 @@ namespace Shop;
 internal sealed record Order(OrderStep Step, string Show, int[] Seats, long Cents = 0) : IVersioned
 {
     // While an upgrade has a downgrade, orders are stored in the old shape, which version 1 can read.
-    public static IReadOnlyList<JsonUpgrade> Upgrades => [new(SplitName, Downgrade: JoinName)];
+    public static IReadOnlyList<JsonUpgrade> Upgrades => [new(Version: 2, SplitName, Downgrade: JoinName)];
 
     public string First { get; init; } = "";
 

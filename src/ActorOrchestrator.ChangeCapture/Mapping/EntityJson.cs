@@ -2,14 +2,13 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Keys.Json;
 using TypeMember = System.Reflection.MemberInfo;
 
 namespace ActorOrchestrator.ChangeCapture.Mapping;
 
 /// <summary>Lets JSON restore all that the mapping can set. By default, System.Text.Json silently skips fields and
 /// private setters, so a <see cref="Change{T}"/> would lose their values on its way to a job.</summary>
-internal sealed class EntityJson : JsonConverterFactory, IDelegatingConverter
+internal sealed class EntityJson : JsonConverterFactory
 {
     /// <summary>For the documents in JSON columns, which MySQL nests up to 100 deep.</summary>
     public static JsonSerializerOptions ColumnOptions { get; } = Extend(new JsonSerializerOptions
@@ -27,13 +26,6 @@ internal sealed class EntityJson : JsonConverterFactory, IDelegatingConverter
 
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
         (JsonConverter)Activator.CreateInstance(typeof(Converter<>).MakeGenericType(typeToConvert), Extend(options))!;
-
-    public JsonTypeInfo GetContract(Type type, JsonSerializerOptions options)
-    {
-        JsonSerializerOptions extended = Extend(options);
-        extended.MakeReadOnly();
-        return extended.GetTypeInfo(type);
-    }
 
     private static JsonSerializerOptions Extend(JsonSerializerOptions options) => new(options)
     {

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.DataMigration.Keys;
 
@@ -13,7 +14,7 @@ internal sealed class StoredCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
     private static readonly JsonWriterOptions Readable =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private readonly ICodec<T> _json = Codec.Json(contract);
+    private readonly ICodec<T> _json = OwnJson.Of(contract);
 
     public void Write(T value, IBufferWriter<byte> to)
     {

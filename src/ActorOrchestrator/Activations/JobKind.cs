@@ -1,4 +1,5 @@
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 using Akka.Actor;
 using Google.Protobuf;
 
@@ -34,6 +35,9 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
     /// <summary>What is wrong with the options of <see cref="Entities"/>.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
 
+    /// <summary>Each says why one of its stored types cannot be stored. They run when all options are known.</summary>
+    public ImmutableArray<Func<string?>> CodecChecks { get; private init; } = [];
+
     /// <summary>Says why a command of this type is not for these entities; null if it may be.</summary>
     public Func<Type, string?>? FindMisfit { get; init; }
 
@@ -41,6 +45,12 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
 
     /// <summary>Whether this process only puts the jobs and sends them messages.</summary>
     public bool IsClient => !IsActor && Method is null;
+
+    public JobKind Storing<T>(ICodec<T> codec) => this with
+    {
+        CodecChecks = CodecChecks.Add(() =>
+            ContractCheck.FindFault(codec) is { } why ? $"{TypeNames.Of(typeof(T))} cannot be stored: {why}." : null),
+    };
 }
 
 /// <summary>An instance with its value and checkpoint as bytes.</summary>

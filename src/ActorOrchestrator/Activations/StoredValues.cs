@@ -11,11 +11,15 @@ internal static class StoredValues
     public const int MaxCheckpointBytes = 256 * 1024;
 
     // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
-    public static T Read<T>(ICodec<T> codec, ByteString bytes, string what)
+    public static T Read<T>(ICodec<T> codec, ByteString bytes, string what) => Read(codec, bytes, what, out _);
+
+    /// <param name="mayHaveUnknown">False if <see cref="Merge"/> would keep nothing of these bytes.</param>
+    public static T Read<T>(ICodec<T> codec, ByteString bytes, string what, out bool mayHaveUnknown)
     {
         try
         {
-            return codec.Read(bytes.Span);
+            mayHaveUnknown = true;
+            return codec is CheckedJson<T> json ? json.Read(bytes.Span, out mayHaveUnknown) : codec.Read(bytes.Span);
         }
         catch (Exception fault)
         {
@@ -29,6 +33,7 @@ internal static class StoredValues
     /// <param name="codec">Has read the stored value, and written the new one.</param>
     /// <param name="stored">Null if there is none.</param>
     /// <param name="written">The new value.</param>
+    /// <exception cref="UnknownMemberException">Only a version that knows a member can make this change.</exception>
     public static ByteString Merge<T>(ICodec<T> codec, ByteString? stored, ByteString written)
     {
         if (stored is null)
@@ -36,8 +41,23 @@ internal static class StoredValues
             return written;
         }
 
-        ReadOnlySpan<byte> merged = codec.KeepUnknown(stored.Span, written.Span);
+        ReadOnlySpan<byte> merged = codec is CheckedJson<T> json
+            ? json.KeepUnknown(stored.Span, written.Span, leavesUnchanged: false)
+            : codec.KeepUnknown(stored.Span, written.Span);
         return merged == written.Span ? written : ByteString.CopyFrom(merged);
+    }
+
+    /// <summary>The same for a job, whose callers expect a <see cref="JobException"/>.</summary>
+    public static ByteString MergeForJob<T>(ICodec<T> codec, ByteString? stored, ByteString written)
+    {
+        try
+        {
+            return Merge(codec, stored, written);
+        }
+        catch (UnknownMemberException refusal)
+        {
+            throw new JobException("AO-JOB-0303", $"{typeof(T).Name} is not stored: {refusal.Message}", cause: refusal);
+        }
     }
 
     /// <summary>What a put stores. If the stored value means the same to this program, its bytes stay, so a deploy that
@@ -60,7 +80,7 @@ internal static class StoredValues
             return written;
         }
 
-        return normalized == written ? stored : Merge(codec, stored, written);
+        return normalized == written ? stored : MergeForJob(codec, stored, written);
     }
 
     /// <summary>Whether a put only spells out the defaults of members that the stored value lacks. If such a put

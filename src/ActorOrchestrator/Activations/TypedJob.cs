@@ -88,7 +88,7 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
         ByteString bytes = checkpoints.Encode(checkpoint);
         lock (_lock)
         {
-            bytes = StoredValues.Merge(checkpoints, _previous, bytes);
+            bytes = StoredValues.MergeForJob(checkpoints, _previous, bytes);
             StoredValues.RequireCheckpointSize(Id, bytes);
             _previous = bytes;
         }

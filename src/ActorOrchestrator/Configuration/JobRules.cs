@@ -15,7 +15,9 @@ internal static class JobRules
     {
         foreach (JobKind kind in options.Jobs)
         {
-            foreach (string fault in FaultsOf(kind).Concat(FaultsOfInbox(kind.Options)).Concat(kind.Faults))
+            IEnumerable<string> ofTypes = kind.CodecChecks.Select(check => check()).OfType<string>();
+            string[] faults = [.. FaultsOf(kind), .. FaultsOfInbox(kind.Options), .. kind.Faults, .. ofTypes];
+            foreach (string fault in faults)
             {
                 yield return new OptionFault("AO-CFG-0001", $"\"{kind.Name}\": {fault}");
             }

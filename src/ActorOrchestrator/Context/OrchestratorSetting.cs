@@ -34,7 +34,7 @@ internal sealed record OrchestratorSetting
             Reserved = new ReservedKeys(Root, value.Advanced.ReservedPath);
             CampaignPace =
                 new TokenBucket(value.Advanced.CampaignBurst, TimeSpan.FromSeconds(1 / value.Advanced.CampaignRate));
-            Envelopes = new Envelopes(value.Messages, value.DefaultCodecs);
+            Envelopes = new Envelopes(value.Messages, value.DefaultCodecs, value.Json);
             RestartPace = new TokenBucket(value.Advanced.RestartBurst, value.Advanced.RestartInterval);
         }
     }

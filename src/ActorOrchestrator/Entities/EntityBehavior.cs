@@ -31,6 +31,9 @@ internal sealed class EntityBehavior<TState>(
     private ByteString? _unseen;
     private bool _isAssigned;
 
+    // False if the stored state is known to have no member that this version lacks.
+    private bool _mayHaveUnknown;
+
     public OrchestratorSetting Setting => setting;
 
     public string Kind => type.Kind;
@@ -102,6 +105,15 @@ internal sealed class EntityBehavior<TState>(
             throw Refuse(misfit);
         }
 
+        if (IsOnlyChecked)
+        {
+            RequireStorable(commands);
+            if (typeof(TReply) != typeof(NoReply))
+            {
+                RequireStorable(setting.Envelopes.CodecOf(typeof(TReply)).ForReplies);
+            }
+        }
+
         if (!_handlers.TryAdd(commands.Name, new Handler(isAsynchronous, RunAsync)))
         {
             throw Refuse(
@@ -165,7 +177,7 @@ internal sealed class EntityBehavior<TState>(
         ByteString before = turn.State ?? _initial;
         if (before != _unseen)
         {
-            _state = StoredValues.Read(Codec, before, "state");
+            _state = StoredValues.Read(Codec, before, "state", out _mayHaveUnknown);
             _unseen = before;
         }
 
@@ -249,6 +261,14 @@ internal sealed class EntityBehavior<TState>(
         }
     }
 
+    private void RequireStorable(InputCodec codec)
+    {
+        if (codec.FindFault() is { } why)
+        {
+            throw Refuse($"{TypeNames.Of(codec.Type)} cannot be stored: {why}.");
+        }
+    }
+
     // A handler can change a field that JSON does not show, so equal bytes do not prove that nothing is lost. The
     // check reads the state back, and that copy spares the next turn its own read.
     private void KeepState(Turn turn)
@@ -264,7 +284,7 @@ internal sealed class EntityBehavior<TState>(
             written = Codec.Encode(_state);
         }
 
-        ByteString state = StoredValues.Merge(Codec, turn.State, written);
+        ByteString state = _mayHaveUnknown ? StoredValues.Merge(Codec, turn.State, written) : written;
         StoredValues.RequireCheckpointSize(id, state, "state");
         _unseen = Codec is CheckedJson<TState> && state == written ? state : null;
 

@@ -60,18 +60,18 @@ internal static class EntityKind
     {
         ArgumentNullException.ThrowIfNull(orchestrator);
         ArgumentNullException.ThrowIfNull(kind);
-        var options = new EntityOptions<TState>();
+        var options = new EntityOptions<TState>(orchestrator.Json);
         configure?.Invoke(options);
         options.Jobs.Codec = new CheckedJson<PartitionValue>();
         options.Jobs.Lifetime = JobLifetime.Continuous;
         var type = new EntityType<TState>(kind, options.Codec);
-        var added = new JobKind(kind, options.Jobs, static job => job)
+        JobKind added = new JobKind(kind, options.Jobs, static job => job)
         {
             Entities = options,
             SharedInbox = EntityInboxKeys.AddressOf(kind),
             Faults = [.. options.FindFaults()],
             FindMisfit = type.Contracts.FindMisfit,
-        };
+        }.Storing(options.Codec);
         if (activate is not null && added.Faults.IsEmpty)
         {
             added = added with { Method = job => RunAsync((JobInstance)job) };

@@ -8,11 +8,15 @@ namespace ActorOrchestrator;
 /// <typeparam name="TState">The state of each.</typeparam>
 public sealed class EntityOptions<TState>
 {
-    internal EntityOptions() => Jobs.InboxLimit = Limits.EntityBacklog;
+    internal EntityOptions(JsonSetting? json = null)
+    {
+        Codec = new CheckedJson<TState>(setting: json);
+        Jobs.InboxLimit = Limits.EntityBacklog;
+    }
 
     /// <summary>Encodes a state in up to 256 KiB.</summary>
     /// <value>The default is JSON.</value>
-    public ICodec<TState> Codec { get; set; } = new CheckedJson<TState>();
+    public ICodec<TState> Codec { get; set; }
 
     /// <summary>The number of jobs that share the entities, and so the most processes that can. It cannot change after
     /// the first start.</summary>
@@ -90,10 +94,6 @@ public sealed class EntityOptions<TState>
         if (Codec is null)
         {
             yield return "Codec must not be null.";
-        }
-        else if (Codec is not CheckedJson<TState> && typeof(TState).IsAssignableTo(typeof(IVersioned)))
-        {
-            yield return $"the upgrades of {typeof(TState).Name} need the default codec.";
         }
     }
 }

@@ -33,13 +33,14 @@ public static class ActorOptionsExtensions
     public static OrchestratorOptions AddJobs<TActor, TValue, TCheckpoint>(
         this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null,
         ICodec<TCheckpoint>? checkpoints = null)
-        where TActor : ActorBase => Add(options, KindOf(kind, configure, checkpoints) with { Actor = typeof(TActor) });
+        where TActor : ActorBase =>
+        Add(options, KindOf(options, kind, configure, checkpoints) with { Actor = typeof(TActor) });
 
     /// <summary>Adds a kind of jobs whose actors save nothing. They ask for an <see cref="IJob{TValue}"/>.</summary>
     /// <inheritdoc cref="AddJobs{TActor, TValue, TCheckpoint}" path="/remarks|/typeparam|/param"/>
     public static OrchestratorOptions AddJobs<TActor, TValue>(
         this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null)
-        where TActor : ActorBase => Add(options, KindOf(kind, configure) with { Actor = typeof(TActor) });
+        where TActor : ActorBase => Add(options, KindOf(options, kind, configure) with { Actor = typeof(TActor) });
 
     /// <summary>Adds a kind of jobs whose actors are made from <see cref="Props"/> instead of by the container, for
     /// example to choose a dispatcher or a mailbox.</summary>
@@ -53,7 +54,7 @@ public static class ActorOptionsExtensions
         Action<JobOptions<TValue>>? configure = null, ICodec<TCheckpoint>? checkpoints = null)
     {
         ArgumentNullException.ThrowIfNull(props);
-        return Add(options, KindOf(kind, configure, checkpoints) with
+        return Add(options, KindOf(options, kind, configure, checkpoints) with
         {
             Props = job => props((IJob<TValue, TCheckpoint>)job),
         });
@@ -66,7 +67,7 @@ public static class ActorOptionsExtensions
         Action<JobOptions<TValue>>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(props);
-        return Add(options, KindOf(kind, configure) with { Props = job => props((IJob<TValue>)job) });
+        return Add(options, KindOf(options, kind, configure) with { Props = job => props((IJob<TValue>)job) });
     }
 
     /// <summary>Adds the <see cref="IJobs{TValue}"/> of a kind that other processes run. A process that has only
@@ -76,7 +77,7 @@ public static class ActorOptionsExtensions
     /// <param name="configure">Sets the codec, the weights and the needed labels, and declares jobs.</param>
     public static OrchestratorOptions AddJobClient<TValue>(
         this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null) =>
-        Add(options, KindOf(kind, configure));
+        Add(options, KindOf(options, kind, configure));
 
     /// <summary>Adds one actor for the whole service, which runs on any process that has added it. On each of them,
     /// <see cref="IRequiredActor{TActor}"/> leads to it.</summary>
@@ -90,14 +91,15 @@ public static class ActorOptionsExtensions
     public static OrchestratorOptions AddSingleton<TActor, TCheckpoint>(
         this OrchestratorOptions options, string name, Action<JobOptions<NotUsed>>? configure = null,
         ICodec<TCheckpoint>? checkpoints = null)
-        where TActor : ActorBase => AddSingleton(options, KindOf(name, configure, checkpoints), typeof(TActor));
+        where TActor : ActorBase =>
+        AddSingleton(options, KindOf(options, name, configure, checkpoints), typeof(TActor));
 
     /// <summary>Adds one actor for the whole service that saves nothing. It can ask for an <see cref="IJob"/>.
     /// </summary>
     /// <inheritdoc cref="AddSingleton{TActor, TCheckpoint}" path="/remarks|/param"/>
     public static OrchestratorOptions AddSingleton<TActor>(
         this OrchestratorOptions options, string name, Action<JobOptions<NotUsed>>? configure = null)
-        where TActor : ActorBase => AddSingleton(options, KindOf(name, configure), typeof(TActor));
+        where TActor : ActorBase => AddSingleton(options, KindOf(options, name, configure), typeof(TActor));
 
     /// <summary>Adds a kind of jobs that are one method each.</summary>
     /// <param name="options">Of the orchestrator.</param>
@@ -111,7 +113,7 @@ public static class ActorOptionsExtensions
         Action<JobOptions<TValue>>? configure = null, ICodec<TCheckpoint>? checkpoints = null)
     {
         ArgumentNullException.ThrowIfNull(run);
-        return Add(options, KindOf(kind, configure, checkpoints) with
+        return Add(options, KindOf(options, kind, configure, checkpoints) with
         {
             Method = job => run((IJob<TValue, TCheckpoint>)job),
         });
@@ -125,7 +127,7 @@ public static class ActorOptionsExtensions
         Action<JobOptions<TValue>>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(run);
-        return Add(options, KindOf(kind, configure) with { Method = job => run((IJob<TValue>)job) });
+        return Add(options, KindOf(options, kind, configure) with { Method = job => run((IJob<TValue>)job) });
     }
 
     /// <summary>Lets messages or replies of exactly this type go to jobs and singletons, and come back.
@@ -138,7 +140,7 @@ public static class ActorOptionsExtensions
         this OrchestratorOptions options, string? name = null, ICodec<T>? codec = null)
     {
         ArgumentNullException.ThrowIfNull(options);
-        options.Messages.Add(MessageCodecs.Of(name, codec));
+        options.Messages.Add(MessageCodecs.Of(name, codec, options.Json));
         return options;
     }
 
@@ -186,23 +188,26 @@ public static class ActorOptionsExtensions
         return Add(options, kind with { Actor = actor, IsSingleton = true });
     }
 
-    private static JobKind KindOf<TValue>(string kind, Action<JobOptions<TValue>>? configure)
+    private static JobKind KindOf<TValue>(
+        OrchestratorOptions orchestrator, string kind, Action<JobOptions<TValue>>? configure)
     {
+        ArgumentNullException.ThrowIfNull(orchestrator);
         ArgumentNullException.ThrowIfNull(kind);
         var options = new JobOptions<TValue>();
         configure?.Invoke(options);
         ICodec<TValue> values = options.Codec ??=
-            SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>();
-        return new JobKind(kind, options, job => new TypedJob<TValue>(job, values));
+            SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>(setting: orchestrator.Json);
+        return new JobKind(kind, options, job => new TypedJob<TValue>(job, values)).Storing(values);
     }
 
     private static JobKind KindOf<TValue, TCheckpoint>(
-        string kind, Action<JobOptions<TValue>>? configure, ICodec<TCheckpoint>? checkpoints)
+        OrchestratorOptions orchestrator, string kind, Action<JobOptions<TValue>>? configure,
+        ICodec<TCheckpoint>? checkpoints)
     {
-        JobKind plain = KindOf(kind, configure);
+        JobKind plain = KindOf(orchestrator, kind, configure);
         ICodec<TValue> values = ((JobOptions<TValue>)plain.Options).Codec!;
-        checkpoints ??= new CheckedJson<TCheckpoint>();
-        return plain with
+        checkpoints ??= new CheckedJson<TCheckpoint>(setting: orchestrator.Json);
+        return plain.Storing(checkpoints) with
         {
             Bind = job => new TypedJob<TValue, TCheckpoint>(job, values, checkpoints),
             Checkpoints = checkpoints,

@@ -46,7 +46,7 @@ internal class JobsOfKind<TValue>(
     {
         ArgumentNullException.ThrowIfNull(checkpoint);
         ICodec<TCheckpoint> codec = Own.Of.Checkpoints as ICodec<TCheckpoint> ?? (Own.Of.IsClient
-            ? new CheckedJson<TCheckpoint>()
+            ? new CheckedJson<TCheckpoint>(setting: Own.Setting.Options.Json)
             : throw new ArgumentException(
                 $"The jobs of the kind {Own.Kind} have no checkpoint of type {TypeNames.Of(typeof(TCheckpoint))}.",
                 nameof(checkpoint)));

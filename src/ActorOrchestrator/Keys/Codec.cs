@@ -4,7 +4,6 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
@@ -53,38 +52,33 @@ public static class Codec
                 ? value
                 : throw new FormatException($"{typeof(T).Name} has no '{text}'."));
 
-    /// <summary>JSON without a generated contract: names in camel case, enumerations by their names.</summary>
+    /// <summary>JSON, with the rules and the upgrades of an entity's state: data that would not come back is refused.
+    /// By default, names are in camel case, and enumerations are stored by their names.</summary>
     /// <remarks>
     /// <para>
-    /// It uses reflection. Trimmed or AOT-compiled programs should use <see cref="Json{T}(JsonTypeInfo{T})"/>.
-    /// </para>
-    /// <para>
     /// Members that the type does not know, such as those of a newer version, are kept when a patch or
-    /// <c>UpdateAsync</c> changes the value, also in nested objects. <c>PutAsync</c> and migrations replace all of it.
+    /// <c>UpdateAsync</c> changes the value. <c>PutAsync</c> and migrations replace all of it.
     /// </para>
-    /// <para>
-    /// A value is malformed if it lacks a reference that is not nullable and has no default, or has only unknown
-    /// members. A missing member of a value type is its default, unless it is <c>required</c>. The JSON value
-    /// <c>null</c> is malformed too: an absent value is an absent key.
-    /// </para>
+    /// <para>The JSON value <c>null</c> is malformed: an absent value is an absent key.</para>
     /// </remarks>
     /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
     /// <param name="options">Null for the default options.</param>
     [RequiresUnreferencedCode("The members of the type must not be trimmed. Pass a generated contract instead.")]
     [RequiresDynamicCode("Code is generated at run time. Pass a generated contract instead.")]
-    public static ICodec<T> Json<T>(JsonSerializerOptions? options = null)
-    {
-        options ??= Reflecting.Options;
-        options.MakeReadOnly(populateMissingResolver: true);
-        return new JsonCodec<T>(options.GetTypeInfo<T>());
-    }
+    public static ICodec<T> Json<T>(JsonSerializerOptions? options = null) =>
+        new CheckedJson<T>(setting: options is null ? null : new JsonSetting(JsonContracts.Of(options)));
 
     /// <summary>JSON, by a generated contract: <c>Codec.Json(MyContext.Default.Order)</c>.</summary>
-    /// <remarks>It treats unknown and missing members as <see cref="Json{T}(JsonSerializerOptions)"/> does.</remarks>
+    /// <remarks>It has the rules of <see cref="Json{T}(JsonSerializerOptions)"/>.</remarks>
+    /// <exception cref="ArgumentException">The contract does not come from its options' resolver.</exception>
     public static ICodec<T> Json<T>(JsonTypeInfo<T> contract)
     {
         ArgumentNullException.ThrowIfNull(contract);
-        return new JsonCodec<T>(contract);
+        var contracts = JsonContracts.Of(contract.Options);
+        return contract.Options.GetTypeInfo<T>() == contract
+            ? new CheckedJson<T>(setting: new JsonSetting(contracts))
+            : throw new ArgumentException(
+                "Take the contract from a generated context, or from options.GetTypeInfo.", nameof(contract));
     }
 
     /// <summary>A message of Protocol Buffers.</summary>
@@ -93,24 +87,6 @@ public static class Codec
 
     private static ArgumentOutOfRangeException NoName<T>(T value) =>
         new(nameof(value), value, $"{typeof(T).Name} has no name for it.");
-
-    // Made by whoever needs it first.
-    private static class Reflecting
-    {
-        [RequiresUnreferencedCode("See Json.")]
-        [RequiresDynamicCode("See Json.")]
-        static Reflecting()
-        {
-            Options = new JsonSerializerOptions(JsonSerializerDefaults.Web)
-            {
-                Converters = { new JsonStringEnumConverter() },
-                TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
-            };
-            Options.MakeReadOnly();
-        }
-
-        public static JsonSerializerOptions Options { get; }
-    }
 
     private sealed class TextCodec<T>(Func<T, string> write, Func<string, T> read) : ICodec<T>
     {

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator;
 
@@ -38,6 +39,7 @@ public sealed class KeySchema
         where TId : notnull, ISpanParsable<TId>
     {
         ArgumentNullException.ThrowIfNull(codec);
+        ContractCheck.RequireUpgrades(codec);
         return new KeyFamily<TId, T>(Add(template, one: false), new KeyForm<T>(template, codec, scope));
     }
 
@@ -55,6 +57,7 @@ public sealed class KeySchema
     public SingleKey<T> Single<T>(string path, ICodec<T> codec, KeyScope scope = KeyScope.Owned)
     {
         ArgumentNullException.ThrowIfNull(codec);
+        ContractCheck.RequireUpgrades(codec);
         Add(path, one: true);
         return new SingleKey<T>(Prefix.Key(path), new KeyForm<T>(path, codec, scope));
     }

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -22,15 +23,15 @@ internal static class ScheduleKind
 
         var schedules = options.Schedules.ToDictionary(schedule => schedule.Name, StringComparer.Ordinal);
         TimeSpan stopTimeout = schedules.Values.Max(schedule => schedule.Options.StopTimeout);
-        options.AddMessage(ScheduleDue.TypeName, Codec.Json(ScheduleJson.Default.ScheduleDue));
-        options.AddMessage(ScheduleRunNow.TypeName, Codec.Json(ScheduleJson.Default.ScheduleRunNow));
-        options.AddMessage(ScheduleRetry.TypeName, Codec.Json(ScheduleJson.Default.ScheduleRetry));
+        options.AddMessage(ScheduleDue.TypeName, OwnJson.Of(ScheduleJson.Default.ScheduleDue));
+        options.AddMessage(ScheduleRunNow.TypeName, OwnJson.Of(ScheduleJson.Default.ScheduleRunNow));
+        options.AddMessage(ScheduleRetry.TypeName, OwnJson.Of(ScheduleJson.Default.ScheduleRetry));
         options.AddJobs<ScheduleValue, ScheduleState>(
             ScheduleDefinition.Kind, FollowAsync, Configure, ScheduleState.Codec);
 
         void Configure(JobOptions<ScheduleValue> jobs)
         {
-            jobs.Codec = Codec.Json(JobJson.Default.ScheduleValue);
+            jobs.Codec = OwnJson.Of(JobJson.Default.ScheduleValue);
             jobs.Lifetime = JobLifetime.Continuous;
             jobs.Needs = static value => [value.Name];
             jobs.Labels.UnionWith(schedules.Keys);

@@ -132,19 +132,19 @@ public sealed class UpgradeTests : IAsyncLifetime
 
     private sealed record Second(string First, string Last) : IVersioned
     {
-        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(Split, Join)];
+        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(2, Split, Join)];
 
         public int Age { get; init; }
     }
 
     private sealed record Third(string First, string Last) : IVersioned
     {
-        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(Split)];
+        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(2, Split)];
     }
 
     private sealed record Careless(string First) : IVersioned
     {
-        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(person => person["first"] = $"{person["name"]}")];
+        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(2, person => person["first"] = $"{person["name"]}")];
     }
 
     private sealed class Person<TState> : EntityActor<TState>

@@ -63,7 +63,7 @@ internal sealed class CartActor : EntityActor<Cart>
 /// <summary>The next version of <see cref="Cart"/>.</summary>
 internal sealed record Basket(long Count) : IVersioned
 {
-    public static IReadOnlyList<JsonUpgrade> Upgrades => [new(json => json.Remove("lines"))];
+    public static IReadOnlyList<JsonUpgrade> Upgrades => [new(Version: 2, json => json.Remove("lines"))];
 }
 
 internal sealed class BasketActor() : EntityActor<Basket>(new Basket(0));

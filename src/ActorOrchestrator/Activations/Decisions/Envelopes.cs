@@ -10,7 +10,8 @@ namespace ActorOrchestrator.Activations;
 
 /// <summary>Encodes and decodes messages by the codecs of <c>AddMessage</c>. Nothing else chooses a type. Pure.
 /// </summary>
-internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Type, InputCodec>? defaults = null)
+internal sealed class Envelopes(
+    IReadOnlyList<InputCodec> codecs, Dictionary<Type, InputCodec>? defaults = null, JsonSetting? json = null)
 {
     // W3C Trace Context asks for this much to be passed on.
     private const int MaxTraceStateLength = 512;
@@ -63,7 +64,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
 
     /// <summary>The registered codec, or else the default.</summary>
     public InputCodec CodecOf(Type type) =>
-        _byType.GetValueOrDefault(type) ?? _defaults.GetOrAdd(type, MessageCodecs.DefaultOf);
+        _byType.GetValueOrDefault(type) ?? _defaults.GetOrAdd(type, MessageCodecs.DefaultOf, json);
 
     /// <summary>A registered type, by the name of its class or else by the name that it is registered with.</summary>
     public Type? FindType(string fullName, string name) =>

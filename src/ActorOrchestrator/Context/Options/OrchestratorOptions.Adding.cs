@@ -1,6 +1,8 @@
+using System.Text.Json;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Reactors;
 using Akka.Actor;
@@ -144,7 +146,19 @@ public sealed partial class OrchestratorOptions
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(codec);
-        Inputs.Add(InputCodec.Of(name, codec));
+        ContractCheck.RequireUpgrades(codec);
+        Inputs.Add(InputCodec.Of(name, (codec as CheckedJson<T>)?.As(JsonRole.Command) ?? codec));
+        return this;
+    }
+
+    /// <summary>Changes the options of the default JSON codec, for all states, commands, replies, job values and
+    /// checkpoints of this orchestrator. Its checks and upgrades stay on.</summary>
+    /// <remarks>All processes need the same options.</remarks>
+    /// <example><code>o.ConfigureJson(json => json.Converters.Add(NodaConverters.InstantConverter));</code></example>
+    public OrchestratorOptions ConfigureJson(Action<JsonSerializerOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        Json.Add(configure);
         return this;
     }
 

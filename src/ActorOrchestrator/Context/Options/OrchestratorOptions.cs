@@ -3,6 +3,7 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Keys.Snapshots;
 using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Reactors;
@@ -80,6 +81,8 @@ public sealed partial class OrchestratorOptions
     /// <summary>What an entity's command of a type gets instead of the default, unless it is in
     /// <see cref="Messages"/>. Their names need not be unique.</summary>
     internal Dictionary<Type, InputCodec> DefaultCodecs { get; } = [];
+
+    internal JsonSetting Json { get; } = new();
 
     /// <summary>Whether it needs a host of jobs.</summary>
     internal bool HasJobs => Jobs.Count > 0 || RunsJobs;

@@ -37,6 +37,11 @@ internal sealed class ReplyReader(Envelopes codecs, params Assembly[] own)
 
         try
         {
+            if (reply == StoredReply.None)
+            {
+                throw new FormatException("The handler has no reply. Call it without a type of reply.");
+            }
+
             if (reply.IsEmpty)
             {
                 return default(T) is null ? default! : throw new FormatException("The handler has returned no value.");

@@ -3,6 +3,7 @@ using System.Text;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Jobs;
 
@@ -23,12 +24,12 @@ internal sealed class JobKeys
         Inbox = new InboxKeys(_root);
         var schema = KeySchema.Under(Plan);
         Specs = schema.Table<string, JobSpec>("spec/{path*}", JobSpec.Codec);
-        Offers = schema.Table<string, Offer>("offer/{member}", Codec.Json(JobJson.Default.Offer));
-        Claims = schema.Table<string, Claim>("claim/{path*}", Codec.Json(JobJson.Default.Claim));
-        Assignments = schema.Table<string, Assignment>("assign/{path*}", Codec.Json(JobJson.Default.Assignment));
-        Waits = schema.Table<string, Assignment>("wait/{path*}", Codec.Json(JobJson.Default.Assignment));
+        Offers = schema.Table<string, Offer>("offer/{member}", OwnJson.Of(JobJson.Default.Offer));
+        Claims = schema.Table<string, Claim>("claim/{path*}", OwnJson.Of(JobJson.Default.Claim));
+        Assignments = schema.Table<string, Assignment>("assign/{path*}", OwnJson.Of(JobJson.Default.Assignment));
+        Waits = schema.Table<string, Assignment>("wait/{path*}", OwnJson.Of(JobJson.Default.Assignment));
         Reports = KeySchema.Under(KeyPrefix.Own(_root + "report"))
-            .Table<string, JobReport>("{path*}", Codec.Json(JobJson.Default.JobReport));
+            .Table<string, JobReport>("{path*}", OwnJson.Of(JobJson.Default.JobReport));
     }
 
     public KeyPrefix Plan { get; }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Jobs;
 
@@ -36,6 +37,6 @@ internal sealed class ScheduleOffers(IReadOnlyCollection<Offer> offers)
 
     private static JobSpec SpecOf(string name) => new(Needs: [name])
     {
-        Value = Codec.Json(JobJson.Default.ScheduleValue).Encode(new ScheduleValue(name, Build: null)),
+        Value = OwnJson.Of(JobJson.Default.ScheduleValue).Encode(new ScheduleValue(name, Build: null)),
     };
 }

@@ -1,63 +1,37 @@
 using System.Buffers;
-using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
 namespace ActorOrchestrator.Keys.Json;
 
-/// <summary>The default codec of states, values, checkpoints and messages: JSON, which is read back before it is
-/// stored.</summary>
-/// <remarks>System.Text.Json silently leaves out fields, and does not fill what has no public setter. A checkpoint
-/// would be saved without an error, and the job would begin at zero. So public fields count, and a value that does not
-/// come back equal in all its fields is refused.</remarks>
-internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T>
+/// <summary>The JSON codec of a program's states, values, checkpoints and messages. It checks results.</summary>
+/// <remarks>System.Text.Json silently skips what it cannot write or read. So a write is right if reading it gives an
+/// equal value, in all its fields. A read is right if encoding its result gives the stored JSON back, apart from the
+/// differences that the program has declared.</remarks>
+/// <param name="setting">Null for the default options.</param>
+internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored, JsonSetting? setting = null) : ICodec<T>
 {
-    private static readonly bool HasPrivateFields =
-        typeof(T).GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Length > 0;
-
-    private readonly JsonSerializerOptions _options = CheckedOptions.Of(role);
-    private readonly JsonCodec<T> _json = (JsonCodec<T>)Codec.Json<T>(CheckedOptions.Of(role));
-    private readonly Lazy<JsonShape?> _shape = new(
-        () => JsonShape.Of(CheckedOptions.Of(role).GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
-        LazyThreadSafetyMode.PublicationOnly);
+    private static readonly Type Declared = Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T);
 
     public JsonVersions Versions => field ??= CheckedVersions();
 
-    /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
-    public static string? FindFault()
+    private JsonContracts Contracts => field ??= setting?.Contracts ?? JsonContracts.Default;
+
+    private JsonTypeInfo<T> Contract => field ??= Contracts.For(role).GetTypeInfo<T>();
+
+    public CheckedJson<T> As(JsonRole other) => new(other, setting);
+
+    /// <summary>Why values of the type cannot be stored; null if they can.</summary>
+    public string? FindFault()
     {
         try
         {
-            JsonTypeInfo contract = CheckedOptions.Plain.GetTypeInfo<T>();
-            if (contract.Kind is not JsonTypeInfoKind.Object)
-            {
-                return null;
-            }
-
-            if (HasPrivateFields && contract.Properties is [{ Name: DefaultMembers.Name }])
-            {
-                return "none of its members is public";
-            }
-
-            if (contract is { CreateObject: null, ConstructorAttributeProvider: null })
-            {
-                return "it needs exactly one public constructor, or one with [JsonConstructor]";
-            }
-
-            int parameters = (contract.ConstructorAttributeProvider as ConstructorInfo)?.GetParameters().Length ?? 0;
-            if (contract.Properties.Count(property => property.AssociatedParameter is not null) < parameters)
-            {
-                return "each parameter of its constructor needs a public member of the same name and type";
-            }
-
-            JsonPropertyInfo? reference = contract.Properties.FirstOrDefault(property =>
-                property is { Get: not null, IsGetNullable: false, CustomConverter: null }
-                && property.PropertyType.FullName is "Akka.Actor.IActorRef");
-            return reference is null ? null : $"its member {reference.Name} is an IActorRef; reply to Sender instead";
+            _ = Versions;
+            return ContractCheck.FindFault(Declared, Contracts.Plain);
         }
-        catch (Exception fault) when (fault is NotSupportedException or InvalidOperationException)
+        catch (Exception fault) when (fault is NotSupportedException or InvalidOperationException or JobException)
         {
-            return fault.Message;
+            return fault.Message.TrimEnd('.');
         }
     }
 
@@ -71,14 +45,22 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         JsonVersions versions = Versions;
         try
         {
-            written = versions.ToStored(JsonSerializer.SerializeToUtf8Bytes(value, _options));
-            copy = _json.Read(Upgraded(written, strictBelow: versions.Current));
-            loss = FindLoss(value, copy);
+            written = versions.ToStored(JsonSerializer.SerializeToUtf8Bytes(value, Contract));
+            ReadOnlySpan<byte> json = versions.ToCurrent(written, out int version);
+            copy = Decode(json);
+
+            // This also runs the copy's getters, which may fill lazy fields as they have done in the value.
+            JsonReading? reading = Compare(json, copy);
+            loss = FieldComparison.Find(value, copy, typeof(T), Contract.Options, role is not JsonRole.Report);
+            if (loss is null)
+            {
+                Judge(reading, version, strictBelow: versions.Current);
+            }
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
             // Getters, setters and constructors may throw anything.
-            throw Refusal(SerializerFailure.Explain(fault, value, _shape.Value), fault);
+            throw Refusal(SerializerFailure.Explain(fault, value, typeof(T), Contracts), fault);
         }
 
         if (loss is not null)
@@ -91,74 +73,126 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored) : ICodec<T
         return written;
     }
 
-    public T Read(ReadOnlySpan<byte> from)
+    public T Read(ReadOnlySpan<byte> from) => Read(from, out _);
+
+    /// <param name="hasUnknown">Whether the bytes have members that the type lacks.</param>
+    public T Read(ReadOnlySpan<byte> from, out bool hasUnknown)
     {
+        ReadOnlySpan<byte> json = Versions.ToCurrent(from, out int version);
+        T value = Decode(json);
+        JsonReading? reading = Compare(json, value);
+
         // Later programs write a later version. So what is unknown in an earlier one cannot be an addition of theirs.
-        ReadOnlySpan<byte> json = Upgraded(from, strictBelow: Versions.Written);
-        return JsonReadCheck.Find(json, _shape.Value, role) switch
-        {
-            null => _json.Read(json),
-            { IsUnknownMember: true } loss when role is JsonRole.Command => throw new UnknownMemberException($"{loss}"),
-            var loss => throw new FormatException($"{loss}"),
-        };
+        Judge(reading, version, strictBelow: Versions.Written);
+        hasUnknown = reading is { HasUnknown: true };
+        return value;
     }
 
     /// <summary>Reads what a person has written, in which an unknown member is a mistake.</summary>
     public T ReadStrictly(ReadOnlySpan<byte> from)
     {
         ReadOnlySpan<byte> json = Versions.ToCurrent(from, out _);
-        return JsonReadCheck.Find(json, _shape.Value, JsonRole.Command) is { } loss
-            ? throw new FormatException($"{loss}")
-            : _json.Read(json);
+        T value = Decode(json);
+        ReadVerdict? verdict = Compare(json, value) is { } reading ? new(reading, role, Contracts) : null;
+        return verdict?.FindStrictly() is { } fault ? throw fault : value;
     }
 
     /// <summary>Reads a value as if no member had been renamed.</summary>
-    public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(Versions.ToCurrent(from, out _));
+    public T ReadUnchecked(ReadOnlySpan<byte> from) => Decode(Versions.ToCurrent(from, out _));
 
-    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written)
+    // Two versions may run the same reactor, which must come to rest when neither has anything to change.
+    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written) =>
+        KeepUnknown(stored, written, leavesUnchanged: true);
+
+    /// <param name="leavesUnchanged">If not, an unchanged value also gets its <see cref="UnknownMembers.Carried"/>.
+    /// </param>
+    /// <exception cref="UnknownMemberException">Only a version that knows a member can keep it in this change.
+    /// </exception>
+    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written, bool leavesUnchanged)
     {
-        if (Versions.Current == 1)
+        ReadOnlySpan<byte> json = Versions.ToCurrent(stored, out _);
+        if (stored.SequenceEqual(written) || Compare(json, Decode(json)) is not { HasUnknown: true } before)
         {
-            return _json.KeepUnknown(stored, written, _shape.Value, listsCarried: true);
+            return written;
         }
 
-        ReadOnlySpan<byte> own = Versions.ToCurrent(written, out _);
-        ReadOnlySpan<byte> merged =
-            _json.KeepUnknown(Versions.ToCurrent(stored, out _), own, _shape.Value, listsCarried: true);
-        return merged == own ? written : Versions.ToStored(merged.ToArray());
+        JsonReading after = ReadingOf(written);
+        if (leavesUnchanged && Equals(before.Known.Root!.ToJsonString(), after.Known.Root!.ToJsonString()))
+        {
+            return stored;
+        }
+
+        int carried = UnknownMembers.Carry(before, after);
+        byte[] merged = Versions.ToStored(JsonVersions.BytesOf(after.Stored));
+        JsonReading check = ReadingOf(merged);
+        if (check.Differences.Exists(one => one.Kind is DifferenceKind.Changed or DifferenceKind.Repeated)
+            || check.Known.Objects.Sum(one => one.Unknown.Count) != carried)
+        {
+            throw new UnknownMemberException(
+                "The stored value has members that this version lacks, and they do not survive this change. Deploy a "
+                + "version that has them.");
+        }
+
+        return merged;
     }
 
     private static JobException Refusal(string why, Exception? cause) => new(
         "AO-JOB-0303", $"{TypeNames.Of(typeof(T))} does not survive as JSON: {why} Or pass a codec.", cause: cause);
 
     private JsonVersions CheckedVersions() =>
-        role is not JsonRole.Report && JsonVersions.FindNested(_shape.Value) is { } nested
+        role is not JsonRole.Report && ContractCheck.FindNestedVersioned(Declared, Contracts.Plain) is { } nested
             ? throw Refusal(
                 $"it contains {TypeNames.Of(nested)}, whose upgrades run only if that is stored by itself. Move them "
                     + "to the outer type.",
                 cause: null)
-            : JsonVersions.Of(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T));
+            : JsonVersions.Of(Declared);
 
-    // A member that an upgrade has left behind would be carried along forever, with its outdated data.
-    private ReadOnlySpan<byte> Upgraded(ReadOnlySpan<byte> stored, int strictBelow)
+    private T Decode(ReadOnlySpan<byte> json) =>
+        JsonSerializer.Deserialize(json, Contract) ?? throw new FormatException("It is null.");
+
+    private JsonReading ReadingOf(ReadOnlySpan<byte> stored)
     {
-        ReadOnlySpan<byte> json = Versions.ToCurrent(stored, out int version);
-        return version < strictBelow && role is JsonRole.Stored
-            && JsonReadCheck.Find(json, _shape.Value, JsonRole.Command) is { IsUnknownMember: true } left
-            ? throw new FormatException(
-                $"An upgrade must remove the members that it replaces. After those from version {version}, {left}")
-            : json;
+        ReadOnlySpan<byte> json = Versions.ToCurrent(stored, out _);
+        return new JsonReading(json, Decode(json)!, typeof(T), Contracts);
     }
 
-    private JsonLoss? FindLoss(T value, T again)
+    /// <returns>Null if the value gives exactly these bytes, as it does whenever the same version has written them.
+    /// </returns>
+    private JsonReading? Compare(ReadOnlySpan<byte> json, T value)
     {
-        if (FieldComparison.Find(value, again, typeof(T)) is null)
+        bool isExact;
+        try
         {
-            return null;
+            isExact = json.SequenceEqual(JsonSerializer.SerializeToUtf8Bytes(value, Contract));
+        }
+        catch (Exception fault) when (fault is not OutOfMemoryException)
+        {
+            // A computed getter may need a member that the JSON lacks. The comparison runs none, and names the member.
+            isExact = false;
         }
 
-        // Writing the value has run its getters, which may have filled lazy fields. The copy gets the same chance.
-        _ = JsonSerializer.SerializeToUtf8Bytes(again, _options);
-        return FieldComparison.Find(value, again, typeof(T));
+        return isExact ? null : new JsonReading(json, value!, typeof(T), Contracts);
+    }
+
+    private void Judge(JsonReading? reading, int version, int strictBelow)
+    {
+        if (reading is null)
+        {
+            return;
+        }
+
+        // A member that an upgrade has left behind would be carried along forever, with its outdated data.
+        if (version < strictBelow && role is JsonRole.Stored
+            && reading.Differences.Find(one => one.Kind is DifferenceKind.Unknown) is { } left)
+        {
+            throw new FormatException(
+                $"An upgrade must remove the members that it replaces. After those from version {version}, "
+                + $"{left.At.GetPath()} still has {left.Member}, which {left.Owner!.Shape.Name} lacks.");
+        }
+
+        if (new ReadVerdict(reading, role, Contracts).Find() is { } fault)
+        {
+            throw fault;
+        }
     }
 }

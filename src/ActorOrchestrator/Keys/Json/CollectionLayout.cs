@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.ObjectModel;
 using System.Reflection;
+using System.Text.Json;
 
 namespace ActorOrchestrator.Keys.Json;
 
@@ -11,6 +12,7 @@ internal sealed class CollectionLayout
         [typeof(IEnumerable<>), typeof(IReadOnlyCollection<>), typeof(IReadOnlyList<>), typeof(IReadOnlyDictionary<,>)];
 
     private readonly Type _element;
+    private readonly JsonSerializerOptions _options;
     private readonly MethodInfo? _toArray;
     private readonly PropertyInfo? _comparer;
     private readonly PropertyInfo? _wrapped;
@@ -20,8 +22,11 @@ internal sealed class CollectionLayout
     private readonly bool _isSorted;
     private readonly bool _isOrderedDictionary;
 
-    private CollectionLayout(Type type, Type element, MethodInfo? toArray)
+    private CollectionLayout(Type type, Type element, MethodInfo? toArray, JsonSerializerOptions options)
     {
+        IsReadOnly = IsReadOnlyInterface(type) || type.Name.StartsWith("ReadOnly", StringComparison.Ordinal)
+            || type.Namespace is "System.Collections.Immutable" or "System.Collections.Frozen";
+        _options = options;
         _element = element;
         _toArray = toArray;
         _unset = ArgumentsOf(type, typeof(ImmutableArray<>)) is null ? null : Activator.CreateInstance(type);
@@ -45,10 +50,12 @@ internal sealed class CollectionLayout
         }
     }
 
-    public TypeLayout Elements => field ??= TypeLayout.Of(_element);
+    public bool IsReadOnly { get; }
+
+    public TypeLayout Elements => field ??= TypeLayout.Of(_element, _options);
 
     /// <summary>Null unless the elements are pairs of a key and a value.</summary>
-    public TypeLayout? Values => ArgumentsOfElement is [_, var value] ? field ??= TypeLayout.Of(value) : null;
+    public TypeLayout? Values => ArgumentsOfElement is [_, var value] ? field ??= TypeLayout.Of(value, _options) : null;
 
     private Type[] ArgumentsOfElement => field ??= ArgumentsOf(_element, typeof(KeyValuePair<,>)) ?? [];
 
@@ -57,14 +64,14 @@ internal sealed class CollectionLayout
         .CreateDelegate<Func<IEnumerable, IEnumerable, bool>>();
 
     /// <returns>Null if the type has no elements.</returns>
-    public static CollectionLayout? Of(Type type)
+    public static CollectionLayout? Of(Type type, JsonSerializerOptions options)
     {
         if ((ArgumentsOf(type, typeof(Memory<>)) ?? ArgumentsOf(type, typeof(ReadOnlyMemory<>))) is [var item])
         {
-            return new CollectionLayout(type, item, type.GetMethod(nameof(Memory<>.ToArray)));
+            return new CollectionLayout(type, item, type.GetMethod(nameof(Memory<>.ToArray)), options);
         }
 
-        return ElementTypeOf(type) is { } element ? new CollectionLayout(type, element, toArray: null) : null;
+        return ElementTypeOf(type) is { } element ? new CollectionLayout(type, element, toArray: null, options) : null;
     }
 
     /// <returns>Null if the type cannot be enumerated.</returns>
@@ -86,8 +93,7 @@ internal sealed class CollectionLayout
             return false;
         }
 
-        bool isReadOnly = declared.IsGenericType && ReadOnlyInterfaces.Contains(declared.GetGenericTypeDefinition());
-        return isReadOnly
+        return IsReadOnlyInterface(declared)
             || (_isSet == other._isSet && _isSorted == other._isSorted
                 && _isOrderedDictionary == other._isOrderedDictionary);
     }
@@ -97,7 +103,7 @@ internal sealed class CollectionLayout
     {
         if (_wrapped?.GetValue(collection) is { } inner)
         {
-            return TypeLayout.Of(inner.GetType()).Collection?.CustomComparerOf(inner);
+            return TypeLayout.Of(inner.GetType(), _options).Collection?.CustomComparerOf(inner);
         }
 
         object? comparer = _comparer?.GetValue(collection);
@@ -106,13 +112,16 @@ internal sealed class CollectionLayout
     }
 
     /// <summary>Whether it is the default of an immutable array, which cannot be enumerated.</summary>
-    public bool IsUnset(object collection) => _unset?.Equals(collection) is true;
+    public bool IsUnset(object? collection) => _unset?.Equals(collection) is true;
 
     public IEnumerable ElementsOf(object collection) => (IEnumerable)(_toArray?.Invoke(collection, []) ?? collection);
 
     /// <summary>A shortcut that boxes no element. False says nothing.</summary>
     public bool HasEqualSimpleElements(IEnumerable elements, IEnumerable again) =>
         Elements.IsSimple && SequenceEqual(elements, again);
+
+    private static bool IsReadOnlyInterface(Type type) =>
+        type.IsGenericType && ReadOnlyInterfaces.Contains(type.GetGenericTypeDefinition());
 
     private static Type[]? ArgumentsOf(Type type, Type generic) => type.GetInterfaces().Prepend(type)
         .FirstOrDefault(one => one.IsGenericType && one.GetGenericTypeDefinition() == generic)?.GenericTypeArguments;

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace ActorOrchestrator.Keys.Json;
@@ -20,40 +19,34 @@ internal sealed class DefaultMembers
 
     private readonly JsonTypeInfo _contract;
     private readonly bool _isCommand;
+    private readonly JsonMember[] _members;
 
-    private DefaultMembers(JsonTypeInfo contract, bool isCommand)
+    private DefaultMembers(ObjectShape shape, bool isCommand)
     {
-        _contract = contract;
+        _contract = shape.Contract;
+        _members = shape.Members;
         _isCommand = isCommand;
     }
 
     // A contract is complete only once it is used.
-    private JsonMember[] Candidates => field ??= Array.FindAll(JsonShape.Of(_contract)!.Members, MayBeListed);
+    private JsonMember[] Candidates => field ??= Array.FindAll(_members, MayBeListed);
 
     /// <summary>Makes the list a member of every object. So no reader takes it for unknown data, and no save carries
     /// an outdated list along.</summary>
     public static void AddTo(JsonTypeInfo contract, bool isCommand)
     {
-        if (contract.Kind is not JsonTypeInfoKind.Object)
-        {
-            return;
-        }
+        var shape = new ObjectShape(contract);
+        JsonPropertyInfo list = contract.CreateJsonPropertyInfo(typeof(string[]), Name);
 
-        // Such a type has its own rule for unknown members, which another reader would apply to the list.
-        bool hasOwnRule = contract.UnmappedMemberHandling is JsonUnmappedMemberHandling.Disallow
-            || contract.Properties.Any(property => property.IsExtensionData);
-        JsonPropertyInfo list = contract.CreateJsonPropertyInfo(typeof(List<string>), Name);
-        if (!hasOwnRule && (isCommand || contract.Properties.Any(IsConditional)))
+        // Another reader would apply a type's own rule for unknown members to the list.
+        if (!shape.HasOwnRule && (isCommand || Array.Exists(shape.Members, member => member.IsConditional)))
         {
-            list.Get = new DefaultMembers(contract, isCommand).NamesIn;
+            list.Get = new DefaultMembers(shape, isCommand).NamesIn;
             list.ShouldSerialize = static (_, names) => names is not null;
         }
 
         contract.Properties.Add(list);
     }
-
-    private static bool IsConditional(JsonPropertyInfo property) =>
-        property is { Get: not null, ShouldSerialize: not null };
 
     private static bool IsNeeded(JsonPropertyInfo property) =>
         property.IsRequired || property.AssociatedParameter is { HasDefaultValue: false, IsNullable: false };
@@ -64,10 +57,10 @@ internal sealed class DefaultMembers
             ? RuntimeHelpers.GetUninitializedObject(parameter.ParameterType)
             : parameter.DefaultValue;
 
-    private bool MayBeListed(JsonMember member) => member.Property is { Name: not Name, Get: not null } property
-        && (IsConditional(property) || (_isCommand && !IsNeeded(property)));
+    private bool MayBeListed(JsonMember member) =>
+        member.Property.Get is not null && (member.IsConditional || (_isCommand && !IsNeeded(member.Property)));
 
-    private List<string>? NamesIn(object owner)
+    private string[]? NamesIn(object owner)
     {
         List<string>? names = null;
         object? blank = null;
@@ -75,15 +68,14 @@ internal sealed class DefaultMembers
         {
             JsonPropertyInfo property = member.Property;
             object? value = property.Get!(owner);
-            bool isOmitted = property.ShouldSerialize?.Invoke(owner, value) is false;
-            if (isOmitted || (_isCommand && (member.IsComputed || HasDefault(property, value))))
+            if (member.Omits(owner, value) || (_isCommand && (member.IsComputed || HasDefault(property, value))))
             {
                 names ??= [];
                 names.Add(property.Name);
             }
         }
 
-        return names;
+        return names?.ToArray();
 
         bool HasDefault(JsonPropertyInfo property, object? value)
         {
@@ -99,7 +91,7 @@ internal sealed class DefaultMembers
 
             blank ??= CreateBlank(owner);
             return blank is not null
-                && FieldComparison.Find(value, property.Get!(blank), property.PropertyType) is null;
+                && FieldComparison.Find(value, property.Get!(blank), property.PropertyType, property.Options) is null;
         }
     }
 

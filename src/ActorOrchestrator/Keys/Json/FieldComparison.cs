@@ -19,20 +19,30 @@ internal sealed class FieldComparison
         "comes back with another value. Use a type that JSON restores, such as a list instead of a stack, or a string "
         + "instead of a StringBuilder. A constructor or setter must not change the value that it gets.");
 
-    private static readonly TypeLayout AnyType = TypeLayout.Of(typeof(object));
+    private readonly JsonSerializerOptions _options;
+    private readonly bool _refusesSharing;
 
     // The serializer refuses cycles, but a private field can still lead back, such as from a child to its parent.
     private HashSet<(object Value, object Again)>? _visited;
 
-    private FieldComparison()
+    // The copy of each mutable object, and whether the member that led to it allows a change.
+    private Dictionary<object, (object Again, bool IsWritable)>? _copies;
+
+    private FieldComparison(JsonSerializerOptions options, bool refusesSharing)
     {
+        _options = options;
+        _refusesSharing = refusesSharing;
     }
+
+    private TypeLayout AnyType => TypeLayout.Of(typeof(object), _options);
 
     /// <param name="again">What was read from the JSON of the value.</param>
     /// <param name="declared">The type of the variable that holds them.</param>
+    /// <param name="refusesSharing">Whether one mutable object must not come back as two.</param>
     /// <exception cref="InsufficientExecutionStackException">Private fields nest too deeply.</exception>
-    public static JsonLoss? Find(object? value, object? again, Type declared) =>
-        new FieldComparison().InValue(value, again, TypeLayout.Of(declared));
+    public static JsonLoss? Find(
+        object? value, object? again, Type declared, JsonSerializerOptions options, bool refusesSharing = false) =>
+        new FieldComparison(options, refusesSharing).InValue(value, again, TypeLayout.Of(declared, options));
 
     /// <summary>A converter of the program decides what is kept, so only what it writes must be the same.</summary>
     private static JsonLoss? InConverted(object value, object again, Type type, JsonSerializerOptions options)
@@ -98,7 +108,7 @@ internal sealed class FieldComparison
 
         if (declared.HasConverter)
         {
-            return value.Equals(again) ? null : InConverted(value, again, declared.Type, CheckedOptions.Plain);
+            return value.Equals(again) ? null : InConverted(value, again, declared.Type, _options);
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
@@ -117,6 +127,13 @@ internal sealed class FieldComparison
         if (own.MayContainItself && !IsFirstVisit(value, again))
         {
             return null;
+        }
+
+        if (_refusesSharing && own.IsMutable && IsSplit(value, again, declared))
+        {
+            return new JsonLoss(
+                "is an object that another member refers to as well, and they would come back as two, so that a change "
+                + "reaches only one. Refer to it by an id, copy it, or make it immutable.");
         }
 
         if (value is Delegate call && again is Delegate other)
@@ -145,6 +162,20 @@ internal sealed class FieldComparison
     {
         _visited ??= new(SameObjects.Instance);
         return _visited.Add((value, again));
+    }
+
+    private bool IsSplit(object value, object again, TypeLayout declared)
+    {
+        // All empty arrays of a type may be one object.
+        bool isWritable = declared.Collection is not { IsReadOnly: true } && value is not Array { Length: 0 };
+        _copies ??= new(ReferenceEqualityComparer.Instance);
+        if (_copies.TryAdd(value, (again, isWritable)))
+        {
+            return false;
+        }
+
+        (object first, bool isFirstWritable) = _copies[value];
+        return first != again && (isWritable || isFirstWritable);
     }
 
     private JsonLoss? InFields(object value, object again, TypeLayout layout)

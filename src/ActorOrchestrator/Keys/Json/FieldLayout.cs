@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using TypeMember = System.Reflection.MemberInfo;
 
 namespace ActorOrchestrator.Keys.Json;
@@ -12,9 +13,11 @@ internal sealed class FieldLayout
 
     private readonly TypeMember _member;
     private readonly string _sourceName;
+    private readonly JsonSerializerOptions _options;
 
-    private FieldLayout(FieldInfo field, TypeMember member, string sourceName)
+    private FieldLayout(FieldInfo field, TypeMember member, string sourceName, JsonSerializerOptions options)
     {
+        _options = options;
         Field = field;
         _member = member;
         _sourceName = sourceName;
@@ -29,14 +32,14 @@ internal sealed class FieldLayout
             JsonConverter converter = attribute.ConverterType is { } type
                 ? (JsonConverter)Activator.CreateInstance(type)!
                 : attribute.CreateConverter(field.FieldType)!;
-            Converter = new JsonSerializerOptions(CheckedOptions.Plain);
+            Converter = new JsonSerializerOptions(options);
             Converter.Converters.Insert(0, converter);
         }
     }
 
     public FieldInfo Field { get; }
 
-    public TypeLayout Declared => field ??= TypeLayout.Of(Field.FieldType);
+    public TypeLayout Declared => field ??= TypeLayout.Of(Field.FieldType, _options);
 
     /// <summary>As it would be stored. Null for a private field of .NET, which would mean nothing to the user.
     /// </summary>
@@ -47,7 +50,7 @@ internal sealed class FieldLayout
 
     /// <param name="owner">The class of the object, which may override the field's property.</param>
     /// <returns>Null if the program has marked the field or its property as ignored.</returns>
-    public static FieldLayout? Of(FieldInfo field, Type owner)
+    public static FieldLayout? Of(FieldInfo field, Type owner, JsonSerializerOptions options)
     {
         // Compilers name the field of a property or of a captured parameter <Name>, with a suffix. If that changed,
         // an ignored property would be refused, and nothing would be lost.
@@ -56,8 +59,11 @@ internal sealed class FieldLayout
         PropertyInfo? latest = property?.GetMethod?.IsVirtual is true ? PropertyOf(owner, name) : null;
         return IsIgnored(field) || IsIgnored(property) || IsIgnored(latest)
             ? null
-            : new FieldLayout(field, (TypeMember?)property ?? field, name);
+            : new FieldLayout(field, (TypeMember?)property ?? field, name, options);
     }
+
+    public bool Belongs(JsonMember member) =>
+        member.Property.AttributeProvider is TypeMember declared && _member.HasSameMetadataDefinitionAs(declared);
 
     /// <returns>A <see cref="JsonLoss.Reason"/>; null if the serializer does restore the member.</returns>
     public string? WhyNotStored(TypeLayout owner)
@@ -78,10 +84,14 @@ internal sealed class FieldLayout
             return $"cannot be stored, because it is code. Mark {_sourceName} with [field: JsonIgnore].";
         }
 
+        if (Field.FieldType == typeof(Google.Protobuf.UnknownFieldSet))
+        {
+            return "has fields that this version lacks. Parse the message with WithDiscardUnknownFields(true).";
+        }
+
         var property = _member as PropertyInfo;
-        if (JsonShape.Of(CheckedOptions.Plain.GetTypeInfo(owner.Type))?.Find(Name!) is { IsRestored: true } stored
-            && stored.Property.AttributeProvider is TypeMember declared
-            && _member.HasSameMetadataDefinitionAs(declared))
+        if (_options.TryGetTypeInfo(owner.Type, out JsonTypeInfo? contract)
+            && Array.Find(new ObjectShape(contract).Members, Belongs) is { IsRestored: true } stored)
         {
             return stored.IsConditional
                 ? "would not come back. Remove its JsonIgnore condition, or its initial value."

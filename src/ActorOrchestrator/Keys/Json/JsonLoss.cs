@@ -5,9 +5,6 @@ namespace ActorOrchestrator.Keys.Json;
 /// <param name="Path">Built from the inside out, so a search that finds nothing allocates no paths.</param>
 internal sealed record JsonLoss(string Reason, string Path = "")
 {
-    /// <summary>Whether a version that knows more members could read the value.</summary>
-    public bool IsUnknownMember { get; init; }
-
     public JsonLoss InMember(string? name) => this with { Path = $".{name}{Path}" };
 
     public JsonLoss InElement(int index) => this with { Path = $"[{index}]{Path}" };

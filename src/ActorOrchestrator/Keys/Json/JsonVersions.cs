@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Reflection;
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace ActorOrchestrator.Keys.Json;
@@ -10,23 +9,32 @@ namespace ActorOrchestrator.Keys.Json;
 /// <remarks>From version 2 on, the JSON follows a prefix such as <c>v2 </c>. A member would not do: an older program
 /// would carry it along, and so mark its own changes as the newer shape. No program can read the prefix by mistake.
 /// </remarks>
-internal sealed class JsonVersions(IReadOnlyList<JsonUpgrade> upgrades)
+/// <param name="oldest">The version from which the first upgrade leads.</param>
+internal sealed class JsonVersions(int oldest, IReadOnlyList<JsonUpgrade> upgrades)
 {
     /// <summary>Of the type.</summary>
-    public int Current => upgrades.Count + 1;
+    public int Current => oldest + upgrades.Count;
 
     /// <summary>In which values are written.</summary>
-    public int Written { get; } = upgrades.Count + 1 - upgrades.Reverse().TakeWhile(HasDowngrade).Count();
+    public int Written { get; } = oldest + upgrades.Count - upgrades.Reverse().TakeWhile(HasDowngrade).Count();
 
+    /// <exception cref="InvalidOperationException">The versions of its upgrades do not follow each other.</exception>
     public static JsonVersions Of(Type type)
     {
         if (!type.IsAssignableTo(typeof(IVersioned)))
         {
-            return new([]);
+            return new(oldest: 1, []);
         }
 
         MethodInfo read = typeof(JsonVersions).GetMethod(nameof(UpgradesOf))!.MakeGenericMethod(type);
-        return new((JsonUpgrade[])read.Invoke(null, BindingFlags.DoNotWrapExceptions, null, null, null)!);
+        var upgrades = (JsonUpgrade[])read.Invoke(null, BindingFlags.DoNotWrapExceptions, null, null, null)!;
+        int[] versions = [.. upgrades.Select((step, at) => step.HasVersion ? step.Version : at + 2)];
+        int first = versions.FirstOrDefault(2);
+        return first >= 2 && versions.SequenceEqual(Enumerable.Range(first, versions.Length))
+            ? new(first - 1, upgrades)
+            : throw new InvalidOperationException(
+                $"The upgrades of {TypeNames.Of(type)} lead to the versions {string.Join(", ", versions)}. They must "
+                + "begin at 2 or later, and count up by one.");
     }
 
     public static JsonUpgrade[] UpgradesOf<T>()
@@ -50,34 +58,7 @@ internal sealed class JsonVersions(IReadOnlyList<JsonUpgrade> upgrades)
     public static byte[] WithPrefix(int version, byte[] json) =>
         version == 1 ? json : [.. Encoding.UTF8.GetBytes(FormattableString.Invariant($"v{version} ")), .. json];
 
-    /// <returns>A versioned type inside this one, whose upgrades would never run; null if there is none.</returns>
-    public static Type? FindNested(JsonShape? root)
-    {
-        HashSet<JsonShape> seen = [];
-        Stack<JsonShape?> open = new([root]);
-        while (open.TryPop(out JsonShape? shape))
-        {
-            if (shape is null || !seen.Add(shape))
-            {
-                continue;
-            }
-
-            JsonShape?[] parts = [shape.Element, .. shape.Restored.Select(member => member.Shape)];
-            if (Array.Find(parts, part => part?.Contract.Type.IsAssignableTo(typeof(IVersioned)) is true) is { } nested)
-            {
-                return nested.Contract.Type;
-            }
-
-            IEnumerable<JsonShape?> derived =
-                shape.Contract.PolymorphismOptions?.DerivedTypes.Select(one => shape.Of(one.DerivedType)) ?? [];
-            foreach (JsonShape? next in parts.Concat(derived))
-            {
-                open.Push(next);
-            }
-        }
-
-        return null;
-    }
+    public static byte[] BytesOf(JsonNode json) => Encoding.UTF8.GetBytes(json.ToJsonString());
 
     /// <exception cref="UnknownMemberException">A newer program has written it.</exception>
     public ReadOnlySpan<byte> ToCurrent(ReadOnlySpan<byte> stored, out int version)
@@ -90,12 +71,21 @@ internal sealed class JsonVersions(IReadOnlyList<JsonUpgrade> upgrades)
                 + "a program that has the upgrade.");
         }
 
-        return version == Current ? json : Convert(json, upgrades.Skip(version - 1).Select(step => step.Upgrade));
+        if (version < oldest)
+        {
+            throw new FormatException(
+                $"It is stored in version {version}, and the upgrade to version {version + 1} was deleted. Put it "
+                + "back.");
+        }
+
+        return version == Current ? json : Convert(json, upgrades.Skip(version - oldest).Select(step => step.Upgrade));
     }
 
-    public byte[] ToStored(byte[] json) => WithPrefix(
-        Written,
-        Written == Current ? json : Convert(json, upgrades.Skip(Written - 1).Reverse().Select(one => one.Downgrade!)));
+    public byte[] ToStored(byte[] json)
+    {
+        IEnumerable<Action<JsonObject>> steps = upgrades.Skip(Written - oldest).Reverse().Select(one => one.Downgrade!);
+        return WithPrefix(Written, Written == Current ? json : Convert(json, steps));
+    }
 
     private static bool HasDowngrade(JsonUpgrade step) => step.Downgrade is not null;
 
@@ -108,6 +98,6 @@ internal sealed class JsonVersions(IReadOnlyList<JsonUpgrade> upgrades)
             step(value);
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(value, CheckedOptions.Plain);
+        return BytesOf(value);
     }
 }

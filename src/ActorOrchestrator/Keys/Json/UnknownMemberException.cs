@@ -1,4 +1,4 @@
 namespace ActorOrchestrator.Keys.Json;
 
-/// <summary>A command uses a member that only another version of the program knows.</summary>
+/// <summary>A command or a change needs a member that only another version of the program knows.</summary>
 internal sealed class UnknownMemberException(string message) : FormatException(message);

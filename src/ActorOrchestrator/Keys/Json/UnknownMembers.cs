@@ -1,207 +1,239 @@
-using System.Buffers;
-using System.Runtime.InteropServices;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
+using System.Text.Json.Nodes;
 
 namespace ActorOrchestrator.Keys.Json;
 
-/// <summary>Carries the members that a contract does not know from stored JSON into the JSON that replaces it. Pure.
+/// <summary>Carries the members that this version does not know from stored JSON into the JSON that replaces it. Pure.
 /// </summary>
 /// <remarks>
-/// Known is what the contract names, whether or not it was written: so a member that was set to null and left out does
-/// not come back. An unknown member stays for as long as its object does. Objects are paired by the name of their
-/// member or dictionary key; in a list by equal content, or else by <see cref="JsonShape.Identity"/>. Never by position:
-/// members that land in another element are worse than members that are lost.
+/// An unknown member stays with its object, so each written object needs its stored partner. That is the object at the
+/// same place: under the same member or key, or with the same id in a list. An object that has no such partner takes
+/// the stored one with equal content, from which it has moved. Whenever the handler could have done two things that
+/// would need different results, such as changing an element or replacing it, the write is refused.
 /// </remarks>
-/// <param name="listsCarried">Whether each object gets its <see cref="CarriedMembers"/>.</param>
-internal sealed class UnknownMembers(bool listsCarried)
+internal sealed class UnknownMembers
 {
-    private readonly ArrayBufferWriter<byte> _to = new();
+    /// <summary>The list of the members that an object's last writer has kept without knowing them. It tells a later
+    /// reader that they are not the old names of its own new members.</summary>
+    // Not "$carried": the serializer refuses unknown names with a dollar sign in polymorphic objects.
+    public const string Carried = "@carried";
 
-    /// <summary>Scans without allocating; false means that there is nothing to keep.</summary>
-    /// <param name="json">At the first token of a value; afterwards at its last, if the result is false.</param>
-    /// <param name="shape">Of that value.</param>
-    public static bool MayHave(ref Utf8JsonReader json, JsonShape? shape)
+    private readonly DescribedJson _stored;
+    private readonly DescribedJson _written;
+    private readonly Dictionary<(Type, string), Lookalikes> _storedByContent;
+    private readonly HashSet<DescribedObject> _taken = [];
+    private readonly Queue<DescribedObject> _withoutPlace = [];
+
+    // The types of the written objects that may be a changed copy of any stored one.
+    private readonly HashSet<Type> _newTypes = [];
+
+    private UnknownMembers(DescribedJson stored, DescribedJson written)
     {
-        if (shape is null || json.TokenType is not (JsonTokenType.StartObject or JsonTokenType.StartArray))
-        {
-            json.Skip();
-            return false;
-        }
-
-        JsonShape? element = shape.Element;
-        int next = 0;
-        while (json.Read() && json.TokenType is not (JsonTokenType.EndObject or JsonTokenType.EndArray))
-        {
-            JsonShape? inner = element;
-            if (json.TokenType is JsonTokenType.PropertyName)
-            {
-                if (shape.Kind is JsonTypeInfoKind.Object)
-                {
-                    if (shape.Find(ref json, ref next) is not { } member)
-                    {
-                        return true;
-                    }
-
-                    inner = member.Shape;
-                }
-
-                json.Read();
-            }
-
-            if (MayHave(ref json, inner))
-            {
-                return true;
-            }
-        }
-
-        return false;
+        _stored = stored;
+        _written = written;
+        _storedByContent = stored.Objects.GroupBy(ContentOf).ToDictionary(
+            same => same.Key,
+            same => new Lookalikes(new(same), [.. same.DistinctBy(UnknownOf, StringComparer.Ordinal).Take(2)]));
     }
 
-    public static ReadOnlySpan<byte> Merge(JsonElement stored, JsonElement written, JsonShape shape, bool listsCarried)
+    /// <summary>Adds the unknown members to <see cref="JsonReading.Stored"/> of <paramref name="written"/>.</summary>
+    /// <returns>Their number.</returns>
+    /// <exception cref="UnknownMemberException">A member could be lost, or land in another object.</exception>
+    public static int Carry(JsonReading stored, JsonReading written)
     {
-        var merge = new UnknownMembers(listsCarried);
-        merge.Write(stored, written, shape);
-        return merge._to.WrittenSpan;
+        var members = new UnknownMembers(stored.Known, written.Known);
+        members.Pair(stored.Known.Root, written.Known.Root);
+        members.PairMoved();
+        members.RequireNoneLost();
+        return members._taken.Sum(one => one.Unknown.Count);
     }
 
-    private static string Normal(JsonElement json, JsonShape shape) => json.ValueKind is JsonValueKind.Null
-        ? "null"
-        : JsonSerializer.Serialize(json.Deserialize(shape.Contract), shape.Contract);
+    private static (Type, string) ContentOf(DescribedObject one) => (one.Shape.Contract.Type, one.Json.ToJsonString());
 
-    /// <summary>Gives an element without a partner the stored one with its id, if no other has that id.</summary>
-    private static void PairChanged(int[] from, JsonElement[] stored, JsonElement[] written, JsonShape element)
+    private static string? ValueOf(DescribedObject? one, JsonMember? member) =>
+        member is null ? null : one!.Json[member.Name]?.ToJsonString();
+
+    private static void Copy(DescribedObject stored, DescribedObject written)
     {
-        (ILookup<string?, int> before, ILookup<string?, int> after) = (ById(stored), ById(written));
-        foreach (IGrouping<string?, int> same in after.Where(same => same.Key is not null))
+        if (stored.Unknown.Count == 0)
         {
-            if (same.ToArray() is [var at] && from[at] < 0 && before[same.Key].ToArray() is [var source])
+            return;
+        }
+
+        // Each keeps its position, so that the version that knows it mostly writes the same bytes.
+        JsonObject to = written.Stored!;
+        foreach (string name in stored.Unknown)
+        {
+            to.Insert(Math.Min(stored.Stored!.IndexOf(name), to.Count), name, stored.Stored[name]?.DeepClone());
+        }
+
+        to[Carried] = new JsonArray([.. stored.Unknown.Select(name => JsonValue.Create(name))]);
+    }
+
+    private void Pair(JsonNode? stored, JsonNode? written)
+    {
+        if (_written.Find(written) is { } own)
+        {
+            DescribedObject? before = _stored.Find(stored);
+            bool isSameType = before?.Shape.Contract.Type == own.Shape.Contract.Type;
+            bool isRoot = written!.Parent is null;
+            if (isSameType && (isRoot || Equals(ValueOf(before, own.Shape.Id), ValueOf(own, own.Shape.Id))))
             {
-                from[at] = source;
+                Link(before!, own);
+            }
+            else
+            {
+                _withoutPlace.Enqueue(own);
             }
         }
-
-        ILookup<string?, int> ById(JsonElement[] all) =>
-            Enumerable.Range(0, all.Length).ToLookup(at => IdOf(all[at], element), StringComparer.Ordinal);
-    }
-
-    private static string? IdOf(JsonElement json, JsonShape declared) =>
-        json.ValueKind is JsonValueKind.Object && (declared.For(json) ?? declared) is { Identity: { } id } shape
-            ? json.EnumerateObject()
-                .Where(one => shape.Find(one.Name) == id && one.Value.ValueKind is not JsonValueKind.Null)
-                .Select(one => $"{one.Value}").FirstOrDefault()
-            : null;
-
-    private void Write(JsonElement stored, JsonElement written, JsonShape? declared)
-    {
-        JsonShape? shape = declared?.For(written);
-
-        // An object of an unknown type was read as one of the declared type, or not at all.
-        bool isSameKind = shape is not null && stored.ValueKind == written.ValueKind
-            && (declared!.For(stored) ?? declared) == shape;
-        if (isSameKind && written.ValueKind is JsonValueKind.Object)
+        else if (written is JsonArray elements)
         {
-            WriteObject(stored, written, shape!);
+            PairElements(stored as JsonArray ?? [], elements);
         }
-        else if (isSameKind && written.ValueKind is JsonValueKind.Array && shape!.Element is { } element)
+        else if (written is JsonObject entries)
         {
-            WriteArray([.. stored.EnumerateArray()], [.. written.EnumerateArray()], element);
-        }
-        else
-        {
-            _to.Write(JsonMarshal.GetRawUtf8Value(written));
+            PairMembers(stored as JsonObject, entries);
         }
     }
 
-    private void WriteObject(JsonElement stored, JsonElement written, JsonShape shape)
+    private void PairMembers(JsonObject? stored, JsonObject written)
     {
-        // An unknown member follows the member that it followed, so the version that knows it writes the same bytes.
-        bool isDictionary = shape.Kind is JsonTypeInfoKind.Dictionary;
-        HashSet<string> names = [with(StringComparer.Ordinal), .. written.EnumerateObject().Select(one => one.Name)];
-        Dictionary<string, JsonElement> before = [with(StringComparer.Ordinal)];
-        List<(string? After, JsonProperty Member)> kept = [];
-        string? last = null;
-        foreach (JsonProperty one in stored.EnumerateObject())
+        foreach ((string name, JsonNode? member) in written)
         {
-            string? known = isDictionary || names.Contains(one.Name) ? one.Name : shape.Find(one.Name)?.Property.Name;
-            if (known is not null)
-            {
-                before[known] = one.Value;
-                last = names.Contains(known) ? known : last;
-            }
-            else if (!shape.KeepsUnknown && !(listsCarried && one.NameEquals(CarriedMembers.Name)))
-            {
-                kept.Add((last, one));
-            }
-        }
-
-        ILookup<string?, JsonProperty> unknown =
-            kept.ToLookup(one => one.After, one => one.Member, StringComparer.Ordinal);
-        _to.Write("{"u8);
-        int start = _to.WrittenCount;
-        WriteUnknown(after: null);
-        foreach (JsonProperty one in written.EnumerateObject())
-        {
-            WriteName(one);
-            Write(
-                before.GetValueOrDefault(one.Name), one.Value,
-                isDictionary ? shape.Element : shape.Find(one.Name)?.Shape);
-            WriteUnknown(one.Name);
-        }
-
-        if (listsCarried && kept.Count > 0)
-        {
-            CarriedMembers.Write(kept.Select(one => one.Member), _to);
-        }
-
-        _to.Write("}"u8);
-
-        void WriteUnknown(string? after)
-        {
-            foreach (JsonProperty one in unknown[after])
-            {
-                WriteName(one);
-                _to.Write(JsonMarshal.GetRawUtf8Value(one.Value));
-            }
-        }
-
-        void WriteName(JsonProperty one)
-        {
-            _to.Write(_to.WrittenCount > start ? ",\""u8 : "\""u8);
-            _to.Write(JsonMarshal.GetRawUtf8PropertyName(one));
-            _to.Write("\":"u8);
+            Pair(stored?[name], member);
         }
     }
 
-    private void WriteArray(JsonElement[] stored, JsonElement[] written, JsonShape element)
+    private void PairElements(JsonArray stored, JsonArray written)
     {
-        string[] storedTexts = [.. stored.Select(one => Normal(one, element))];
-        string[] writtenTexts = [.. written.Select(one => Normal(one, element))];
-        bool isSameLength = stored.Length == written.Length;
-        bool Stays(int at) => isSameLength && storedTexts[at].Equals(writtenTexts[at], StringComparison.Ordinal);
+        // A position says which element it is only while nothing but appending has happened.
+        bool isAppended = stored.Count <= written.Count && stored.Zip(written, JsonNode.DeepEquals).All(same => same);
+        ILookup<string?, JsonNode?> before = stored.ToLookup(one => IdOf(_stored.Find(one)), StringComparer.Ordinal);
+        ILookup<string?, JsonNode?> after = written.ToLookup(one => IdOf(_written.Find(one)), StringComparer.Ordinal);
+        foreach ((int at, JsonNode? element) in written.Index())
+        {
+            JsonNode? partner = null;
+            if (isAppended)
+            {
+                partner = stored.ElementAtOrDefault(at);
+            }
+            else if (IdOf(_written.Find(element)) is { } id && before[id].Count() == 1 && after[id].Count() == 1)
+            {
+                partner = before[id].First();
+            }
 
-        // What has stayed in its place is paired first, then what has moved, then what was changed.
-        var moved = Enumerable.Range(0, stored.Length).Where(at => !Stays(at))
-            .GroupBy(at => storedTexts[at], StringComparer.Ordinal)
-            .ToDictionary(same => same.Key, same => new Queue<int>(same), StringComparer.Ordinal);
-        int[] from =
+            Pair(partner, element);
+        }
+
+        static string? IdOf(DescribedObject? one) => ValueOf(one, one?.Shape.Identity);
+    }
+
+    private void Link(DescribedObject stored, DescribedObject written)
+    {
+        if (!_taken.Add(stored) && UnknownOf(stored) is not null)
+        {
+            throw Refusal(stored);
+        }
+
+        if (!JsonNode.DeepEquals(stored.Json, written.Json))
+        {
+            RequireNoOtherSource(written, stored);
+            string? id = ValueOf(written, written.Shape.Identity);
+            if (id is null || !Equals(id, ValueOf(stored, stored.Shape.Identity)))
+            {
+                _newTypes.Add(written.Shape.Contract.Type);
+            }
+        }
+
+        Copy(stored, written);
+        PairMembers(stored.Json, written.Json);
+    }
+
+    private void PairMoved()
+    {
+        while (_withoutPlace.TryDequeue(out DescribedObject? written))
+        {
+            DescribedObject? source = _storedByContent.GetValueOrDefault(ContentOf(written))?.TakeOne(_taken);
+            RequireNoOtherSource(written, source);
+            if (source is not null)
+            {
+                Link(source, written);
+            }
+            else
+            {
+                _newTypes.Add(written.Shape.Contract.Type);
+                PairMembers(stored: null, written.Json);
+            }
+        }
+    }
+
+    // The handler may have copied any stored object that looks the same, as when it swaps two addresses.
+    private void RequireNoOtherSource(DescribedObject written, DescribedObject? partner)
+    {
+        foreach (DescribedObject other in _storedByContent.GetValueOrDefault(ContentOf(written))?.Variants ?? [])
+        {
+            if (!Equals(UnknownOf(other), UnknownOf(partner)))
+            {
+                throw Refusal(UnknownOf(other) is null ? partner! : other);
+            }
+        }
+    }
+
+    private void RequireNoneLost()
+    {
+        if (_stored.Objects.FirstOrDefault(MayBeChanged) is { } lost)
+        {
+            throw Refusal(lost);
+        }
+
+        bool MayBeChanged(DescribedObject one) =>
+            one.Unknown.Count > 0 && !_taken.Contains(one) && _newTypes.Contains(one.Shape.Contract.Type);
+    }
+
+    /// <returns>The unknown members of an object and of those inside it, with their places; null if there are none.
+    /// </returns>
+    private string? UnknownOf(DescribedObject? one)
+    {
+        string[] members =
         [
-            .. writtenTexts.Select((text, at) => Stays(at) ? at : Take(moved.GetValueOrDefault(text))),
+            .. from inner in Within(one?.Json).Index()
+               from name in inner.Item.Unknown
+               select $"{inner.Index} {name} {inner.Item.Stored![name]?.ToJsonString()}",
         ];
-        if (from.Contains(-1))
+        return members is [] ? null : string.Join('\n', members);
+    }
+
+    private IEnumerable<DescribedObject> Within(JsonNode? stored)
+    {
+        IEnumerable<JsonNode?> parts = (stored as JsonObject)?.Select(one => one.Value) ?? stored as JsonArray ?? [];
+        IEnumerable<DescribedObject> inside = parts.SelectMany(Within);
+        return _stored.Find(stored) is { } own ? inside.Prepend(own) : inside;
+    }
+
+    private UnknownMemberException Refusal(DescribedObject stored)
+    {
+        DescribedObject holder = Within(stored.Json).First(one => one.Unknown.Count > 0);
+        string name = holder.Unknown[0];
+        return new UnknownMemberException(
+            $"{holder.Stored!.GetPath()} has the member {name}, which {holder.Shape.Name} lacks in this version, and "
+            + "after this change it is not clear where the member belongs. Deploy a version that has it. "
+            + ReadVerdict.HowToDeclareRemoval(name, holder.Shape));
+    }
+
+    /// <summary>Stored objects that this version cannot tell apart.</summary>
+    /// <param name="Variants">One of them, and a second one if its unknown members differ.</param>
+    private sealed record Lookalikes(Queue<DescribedObject> All, DescribedObject[] Variants)
+    {
+        public DescribedObject? TakeOne(HashSet<DescribedObject> taken)
         {
-            PairChanged(from, stored, written, element);
+            while (All.TryDequeue(out DescribedObject? next))
+            {
+                if (!taken.Contains(next))
+                {
+                    return next;
+                }
+            }
+
+            return null;
         }
-
-        _to.Write("["u8);
-        for (int at = 0; at < written.Length; at++)
-        {
-            _to.Write(at > 0 ? ","u8 : []);
-            Write(from[at] < 0 ? default : stored[from[at]], written[at], element);
-        }
-
-        _to.Write("]"u8);
-
-        static int Take(Queue<int>? places) => places is { Count: > 0 } ? places.Dequeue() : -1;
     }
 }

@@ -1,12 +1,13 @@
 using System.Buffers;
 using System.Text.Json;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Keys.Snapshots;
 
 /// <summary>The JSON of member keys. Other programs write them too, so all but the id may be missing.</summary>
 internal sealed class MemberInfoCodec : ICodec<MemberInfo>
 {
-    private readonly ICodec<MemberInfo> _json = Codec.Json(MemberJson.Default.MemberInfo);
+    private readonly ICodec<MemberInfo> _json = OwnJson.Of(MemberJson.Default.MemberInfo);
 
     public static MemberInfoCodec Instance { get; } = new();
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -49,8 +50,7 @@ internal sealed record ScheduleState(
 
     private sealed class VersionedCodec : ICodec<ScheduleState>
     {
-        private readonly ICodec<ScheduleState> _json =
-            ActorOrchestrator.Codec.Json(ScheduleJson.Default.ScheduleState);
+        private readonly ICodec<ScheduleState> _json = OwnJson.Of(ScheduleJson.Default.ScheduleState);
 
         public void Write(ScheduleState value, IBufferWriter<byte> to) => _json.Write(value, to);
 

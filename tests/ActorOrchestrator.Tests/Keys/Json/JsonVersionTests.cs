@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
+using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Testing.Clusters;
 using ActorOrchestrator.Testing.Model.Faults;
 using ActorOrchestrator.Tests.Hand;
@@ -15,6 +17,9 @@ namespace ActorOrchestrator.Tests.Keys.Json;
 public sealed partial class JsonVersionTests
 {
     private static readonly ICodec<Job>[] Codecs = [Codec.Json<Job>(), Codec.Json(Generated.Default.Job)];
+
+    [GeneratedRegex(@",'@\w+':\[[^]]*]", RegexOptions.None, 10_000)]
+    private static partial Regex Lists { get; }
 
     [Theory]
     [InlineData("{'tenant':'t','paused':true,'runs':1}", "{'tenant':'t','paused':true,'runs':2}")]
@@ -50,8 +55,6 @@ public sealed partial class JsonVersionTests
     [Theory]
     [InlineData("b a", "{'name':'b','x':2},{'name':'a','x':1}")]
     [InlineData("b", "{'name':'b','x':2}")]
-    [InlineData("a c", "{'name':'a','x':1},{'name':'c'}")]
-    [InlineData("b c", "{'name':'b','x':2},{'name':'c'}")]
     [InlineData("c a b", "{'name':'c'},{'name':'a','x':1},{'name':'b','x':2}")]
     public void Unknown_members_in_a_list_stay_with_their_element(string names, string expected) => AssertChange(
         "{'tenant':'t','runs':1,'parts':[{'name':'a','x':1},{'name':'b','x':2}]}",
@@ -59,18 +62,39 @@ public sealed partial class JsonVersionTests
         $"{{'tenant':'t','runs':1,'parts':[{expected}]}}");
 
     [Theory]
-    [InlineData("[{'sku':'z','n':5},{'sku':'b','n':1}]", "[{'sku':'z','n':5},{'sku':'b','n':1,'x':2}]")]
     [InlineData("[{'sku':'b','n':2},{'sku':'a','n':2}]", "[{'sku':'b','n':2,'x':2},{'sku':'a','n':2,'x':1}]")]
     [InlineData("[{'sku':'b','n':2}]", "[{'sku':'b','n':2,'x':2}]")]
-    [InlineData("[{'sku':'a','n':2},{'sku':'a','n':3}]", "[{'sku':'a','n':2},{'sku':'a','n':3}]")]
     public void A_changed_element_is_known_by_its_first_text_and_never_by_its_place(string written, string expected) =>
         Assert.Equal(expected, Merge<Line[]>("[{'sku':'a','n':1,'x':1},{'sku':'b','n':1,'x':2}]", written));
+
+    [Theory]
+    [InlineData("[{'sku':'z','n':1},{'sku':'b','n':1}]")]
+    [InlineData("[{'sku':'a','n':2},{'sku':'a','n':3}]")]
+    [InlineData("[{'sku':'a','n':1},{'sku':'b','n':1},{'sku':'a','n':1}]")]
+    public void An_element_that_may_have_been_changed_replaced_or_copied_is_refused(string written) =>
+        Assert.Throws<UnknownMemberException>(
+            () => Merge<Line[]>("[{'sku':'a','n':1,'x':1},{'sku':'b','n':1,'x':2}]", written));
+
+    [Fact]
+    public void Unknown_members_follow_an_object_that_moves_and_a_swap_is_refused()
+    {
+        const string Stored = "{'a':[{'n':1,'sku':'a','x':1}],'b':[]}";
+
+        Assert.Equal(
+            "{'a':[],'b':[{'n':1,'sku':'a','x':1}]}",
+            Merge<Dictionary<string, Counted[]>>(Stored, "{'a':[],'b':[{'n':1,'sku':'a'}]}"));
+        Assert.Throws<UnknownMemberException>(
+            () => Merge<Dictionary<string, Counted[]>>(Stored, "{'a':[],'b':[{'n':2,'sku':'a'}]}"));
+        Assert.Throws<UnknownMemberException>(() => Merge<Dictionary<string, Part>>(
+            "{'a':{'name':'1','x':1},'b':{'name':'2'}}", "{'a':{'name':'2'},'b':{'name':'1'}}"));
+    }
 
     [Fact]
     public void A_number_names_an_element_only_if_it_is_called_an_id()
     {
         Assert.Equal("[{'n':2,'id':7,'x':1}]", Merge<Numbered[]>("[{'n':1,'id':7,'x':1}]", "[{'n':2,'id':7}]"));
-        Assert.Equal("[{'n':1,'sku':'b'}]", Merge<Counted[]>("[{'n':1,'sku':'a','x':1}]", "[{'n':1,'sku':'b'}]"));
+        Assert.Throws<UnknownMemberException>(
+            () => Merge<Counted[]>("[{'n':1,'sku':'a','x':1}]", "[{'n':1,'sku':'b'}]"));
     }
 
     [Fact]
@@ -80,10 +104,8 @@ public sealed partial class JsonVersionTests
     [Fact]
     public void A_missing_array_and_a_value_with_no_known_member_are_malformed()
     {
-        Assert.StartsWith("It lacks $.tags,", Fault<Tagged>("{'name':'a'}"), StringComparison.Ordinal);
-        Assert.StartsWith("It lacks $.every,", Fault<Schedule>("{'evry':'01:00:00'}"), StringComparison.Ordinal);
-        Assert.Equal(new Schedule(default, 1), Codec.Json<Schedule>().Read(Bytes("{'x':0,'times':1}")));
-        Assert.Equal(new Schedule(default, 0), Codec.Json<Schedule>().Read(Bytes("{}")));
+        Assert.StartsWith("$ lacks tags.", Fault<Tagged>("{'name':'a'}"), StringComparison.Ordinal);
+        Assert.StartsWith("$ lacks every and has", Fault<Schedule>("{'evry':'01:00:00'}"), StringComparison.Ordinal);
 
         static string Fault<T>(string json) =>
             Assert.Throws<FormatException>(() => Codec.Json<T>().Read(Bytes(json))).Message;
@@ -94,16 +116,15 @@ public sealed partial class JsonVersionTests
         Assert.Equal(new Part("a"), Codec.Json<Part>(new JsonSerializerOptions()).Read(Bytes("{'Name':'a'}")));
 
     [Theory]
-    [InlineData("{'tennant':'t'}", "$.tenant")]
-    [InlineData("{'runs':1}", "$.tenant")]
-    [InlineData("{'tenant':'t','first':{}}", "$.first.name")]
-    [InlineData("{'tenant':'t','parts':[{'name':'a'},{}]}", "$.parts[1].name")]
-    [InlineData("{'tenant':'t','named':{'k':{}}}", "$.named.k.name")]
-    public void A_value_without_a_member_that_cannot_be_null_is_malformed(string stored, string path) => Assert.All(
+    [InlineData("{'tennant':'t'}", "$ lacks tenant")]
+    [InlineData("{'runs':1}", "$ lacks tenant")]
+    [InlineData("{'tenant':'t','runs':1,'first':{}}", "$.first lacks name")]
+    [InlineData("{'tenant':'t','runs':1,'parts':[{'name':'a'},{}]}", "$.parts[1] lacks name")]
+    [InlineData("{'tenant':'t','runs':1,'named':{'k':{}}}", "$.named.k lacks name")]
+    public void A_value_without_a_member_that_cannot_be_null_is_malformed(string stored, string why) => Assert.All(
         Codecs,
         codec => Assert.StartsWith(
-            $"It lacks {path},", Assert.Throws<FormatException>(() => codec.Read(Bytes(stored))).Message,
-            StringComparison.Ordinal));
+            why, Assert.Throws<FormatException>(() => codec.Read(Bytes(stored))).Message, StringComparison.Ordinal));
 
     [Fact]
     public void What_an_earlier_version_has_written_still_reads()
@@ -113,7 +134,7 @@ public sealed partial class JsonVersionTests
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         };
 
-        Assert.All(Codecs, codec => Assert.Equal(new Job("t", 0), codec.Read(Bytes("{'tenant':'t'}"))));
+        Assert.All(Codecs, codec => Assert.Equal(new Job("t", 0), codec.Read(Bytes("{'tenant':'t','runs':0}"))));
         Assert.All(Codecs, codec => Assert.Equal(new Job(null!, 1), codec.Read(Bytes("{'tenant':null,'runs':1}"))));
         Assert.Equal(new Job(null!, 1), Codec.Json<Job>(omitting).Read(Bytes("{'runs':1}")));
         Assert.Throws<FormatException>(() => Codec.Json<Job>(omitting).Read(Bytes("{'tennant':'t'}")));
@@ -130,15 +151,15 @@ public sealed partial class JsonVersionTests
         SingleKey<Job> key = KeySchema.Under(App.Prefix).Single("job", Codecs[0]);
         await using TestCluster cluster = await TestCluster.StartAsync(
             members: 2, configure: o => o.AddReactor<Hosting.Teller>(App.Prefix));
-        cluster.Etcd.Foreign(new ForeignWrite($"{key.Key}", """{"tenant":"t","paused":true,"runs":1}"""));
+        cluster.Etcd.Foreign(new ForeignWrite($"{key.Key}", Listed("{'tenant':'t','paused':true,'runs':1}")));
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(3));
         var member = new MemberAsked(cluster.Members.First(one => one.IsLeader == onLeader));
 
         Assert.False(await ChangesAsync(member.UpdateAsync(key, old => Patch.Set(old.OrElse(null!)))));
         Assert.True(await ChangesAsync(member.UpdateAsync(key, old => Patch.Set(old.OrElse(null!) with { Runs = 2 }))));
-        Assert.Equal("""{"tenant":"t","paused":true,"runs":2}""", cluster.Find(key.Key)?.Value.ToStringUtf8());
+        Assert.Equal("{'tenant':'t','paused':true,'runs':2}", Unlisted(cluster.Find(key.Key)!.Value.Span));
         Assert.True(await ChangesAsync(member.PutAsync(key, new Job("t", 2))));
-        Assert.Equal("""{"tenant":"t","runs":2}""", cluster.Find(key.Key)?.Value.ToStringUtf8());
+        Assert.Equal("{'tenant':'t','runs':2}", Unlisted(cluster.Find(key.Key)!.Value.Span));
 
         async Task<bool> ChangesAsync(ValueTask<WriteResult> asked)
         {
@@ -151,7 +172,14 @@ public sealed partial class JsonVersionTests
     private static byte[] Bytes(string json) => Encoding.UTF8.GetBytes(json.Replace('\'', '"'));
 
     private static string Merge<T>(string stored, string written) =>
-        Encoding.UTF8.GetString(Codec.Json<T>().KeepUnknown(Bytes(stored), Bytes(written))).Replace('"', '\'');
+        Unlisted(Codec.Json<T>().KeepUnknown(Bytes(stored), Bytes(written)));
+
+    /// <summary>Adds the list of the members that a <see cref="Job"/> may leave out, as its writer does.</summary>
+    private static string Listed(string job) =>
+        $"{job[..^1]},'@defaults':['note','first','named','parts','shape']}}".Replace('\'', '"');
+
+    private static string Unlisted(ReadOnlySpan<byte> json) =>
+        Lists.Replace(Encoding.UTF8.GetString(json).Replace('"', '\''), "");
 
     private static void AssertChange(string stored, Func<Job, Job> change, string expected) =>
         Assert.All(Codecs, codec =>
@@ -160,11 +188,11 @@ public sealed partial class JsonVersionTests
             var tester = new Testing.ReactorTester(
                 new Changing(PatchGroup.Named("job").Mutate(key, old => Patch.Set(change(old.OrElse(null!))))),
                 App.Prefix);
-            tester.Put(key.Key, Google.Protobuf.ByteString.CopyFrom(Bytes(stored)));
+            tester.Put(key.Key, Google.Protobuf.ByteString.CopyFromUtf8(Listed(stored)));
 
             tester.Tick();
 
-            Assert.Equal(expected, tester.Snapshot.Find(key.Key)?.Value.ToStringUtf8().Replace('"', '\''));
+            Assert.Equal(expected, Unlisted(tester.Snapshot.Find(key.Key)!.Value.Span));
         });
 
     internal sealed record Job(string Tenant, int Runs)

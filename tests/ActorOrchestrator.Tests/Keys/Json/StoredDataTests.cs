@@ -84,8 +84,8 @@ public sealed class StoredDataTests
     {
         const string Stored = """{"row":1,"pair":{"row":2},"item":900}""";
 
-        Unreadable<Outer>(Stored, isMessage: false, "$ has item in Outer, but this version expects it in Optional.");
-        Assert.Equal(1, Read<Outer>("""{"row":1,"pair":{"row":2},"note":9}""", isMessage: false).Pair.Item);
+        Unreadable<Outer>(Stored, isMessage: false, "$ has the unknown member item, and $.pair lacks item.");
+        Unreadable<Outer>("""{"row":1,"pair":{"row":2},"note":9}""", isMessage: false, "$ has the unknown member note");
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class StoredDataTests
     {
         string carried = Resave<Cursor[]>($"[{Old}]");
 
-        Assert.Equal([new(7, 0)], Read<Positional<int>[]>(carried, isMessage: false));
+        Assert.Equal([new(7)], Read<Optional[]>(carried, isMessage: false));
         Assert.Equal(carried, Resave<Cursor[]>(carried));
         Assert.Equal($"[{Old}]", Resave<KeepsName[]>(carried));
     }
@@ -112,7 +112,7 @@ public sealed class StoredDataTests
     {
         string carried = Resave<Known>("""{"$type":"pair","pair":{"row":1,"item":2},"a\"b":3}""");
 
-        Assert.EndsWith(""","@carried":["a\"b"]}""", carried, StringComparison.Ordinal);
+        Assert.EndsWith(""","@carried":["a\u0022b"]}""", carried, StringComparison.Ordinal);
         Assert.Equal(new WithPair(new(1, 2)), JsonSerializer.Deserialize<Known>(carried, JsonSerializerOptions.Web));
     }
 

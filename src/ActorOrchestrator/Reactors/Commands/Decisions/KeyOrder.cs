@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Keys.Json;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Reactors.Commands;
@@ -70,9 +71,9 @@ internal sealed partial class OrderJson : JsonSerializerContext;
 /// <summary>Orders and answers as bytes.</summary>
 internal static class OrderCodec
 {
-    public static ICodec<KeyOrder> Orders { get; } = Codec.Json(OrderJson.Default.KeyOrder);
+    public static ICodec<KeyOrder> Orders { get; } = OwnJson.Of(OrderJson.Default.KeyOrder);
 
-    public static ICodec<OrderAnswer> Answers { get; } = Codec.Json(OrderJson.Default.OrderAnswer);
+    public static ICodec<OrderAnswer> Answers { get; } = OwnJson.Of(OrderJson.Default.OrderAnswer);
 
     public static ByteString BytesOf<T>(ICodec<T> codec, T value)
     {
