@@ -36,6 +36,14 @@ internal sealed class StreamProgress
         _isEverAnswered = true;
     }
 
+    /// <summary>The member tells its status only to root. etcd does so in 3.4.42, 3.5.28 and 3.6.0 at the earliest, and
+    /// all those releases send progress in the order of events.</summary>
+    public void StatusRefused()
+    {
+        IsSafe = true;
+        _isStatusKnown = true;
+    }
+
     /// <summary>The member told its status.</summary>
     /// <param name="isSafe">Whether its version sends progress in the order of events.</param>
     public void StatusCame(bool isSafe)

@@ -101,6 +101,17 @@ internal sealed partial class WatchStream
             attempt.IsAskingForStatus = false;
             OnStatus(attempt, status);
         }
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            attempt.IsAskingForStatus = false;
+            lock (_gate)
+            {
+                if (ReferenceEquals(_attempt, attempt))
+                {
+                    _progress.StatusRefused();
+                }
+            }
+        }
         catch (Exception e) when (e is EtcdException or ObjectDisposedException)
         {
             attempt.IsAskingForStatus = false;

@@ -133,6 +133,20 @@ public sealed class SlowReaderTests
         Assert.Equal(next - 1, reading.Batches[0].CompleteTo);
     }
 
+    [Theory]
+    [InlineData(true, 1_001)]
+    [InlineData(false, 1)]
+    public void W3_a_member_that_tells_its_status_only_to_root_sends_progress_in_order(bool isDenied, long next)
+    {
+        SynchronizationContext.SetSynchronizationContext(null);
+        IEtcdWatcher watcher = _wire.Client.Watch.Open(Spec(from: 1) with { ProgressNotify = true });
+        HandCall status = _wire.Hand.Calls.Single(c => c.Head.Method == EtcdMethods.Status);
+        status.Fail(isDenied ? EtcdErrorTexts.PermissionDenied : EtcdErrorTexts.NoSpace);
+        _wire.Events(_wire.Confirm());
+
+        Assert.Equal(next, watcher.NextRevision);
+    }
+
     [Fact]
     public void W3_an_answer_for_all_watches_reaches_those_that_want_it()
     {
