@@ -34,17 +34,32 @@ internal sealed class ProjectionLagClient(IEtcdClient etcd, JobKeys keys, TimePr
         }
 
         DateTimeOffset now = time.GetUtcNow();
-        IEnumerable<Alert> alerts = lags.Where(lag => lag.At(now) >= LongLag).Select(AlertOf);
-        return jobs with { Projections = lags, Alerts = jobs.Alerts.AddRange(alerts) };
+        return jobs with { Projections = lags, Alerts = jobs.Alerts.AddRange(lags.SelectMany(AlertsOf)) };
+
+        IEnumerable<Alert> AlertsOf(ProjectionLag lag)
+        {
+            ProjectionFailure? failure = lag.Checkpoint.Failure;
+            if (failure?.Entities.Count > 0)
+            {
+                string others = failure.States > 1 ? $" and {failure.States - 1} more" : "";
+                yield return AlertOf(lag, "AO-JOB-0346", $"cannot apply the entity {failure.Entities[0]}{others}");
+            }
+
+            if (lag.At(now) >= LongLag)
+            {
+                string cause = lag.Checkpoint.IsRebuilding ? ", and is applying all states again" : "";
+                yield return AlertOf(lag, "AO-JOB-0339", $"is over a minute behind{cause}");
+            }
+        }
     }
 
-    private static Alert AlertOf(ProjectionLag lag)
+    private static Alert AlertOf(ProjectionLag lag, string code, string trouble)
     {
-        string cause = lag.Checkpoint.IsRebuilding ? ", and is applying all states again" : "";
-        string text = $"The projection is over a minute behind{cause}. Run `ao job show {lag.Name}/{lag.Name}`.";
-        return new Alert(Severity.Warning, Area.Job, $"{lag.Name}/{lag.Name}", text)
+        string job = $"{lag.Name}/{lag.Name}";
+        string error = lag.Checkpoint.Failure is { } failure ? $" The error: {failure.Error}" : "";
+        return new Alert(Severity.Warning, Area.Job, job, $"The projection {trouble}. Run `ao job show {job}`.{error}")
         {
-            Code = "AO-JOB-0339",
+            Code = code,
             Since = lag.Checkpoint.CompleteAt,
         };
     }

@@ -168,6 +168,11 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
         EventName = "ProjectionRebuilds")]
     public partial void ProjectionRebuilds(string name, string kind);
 
+    [LoggerMessage(
+        356, LogLevel.Warning, "{Code} The projection {Name} cannot apply {Entity}, and will retry it: {Reason}",
+        EventName = "ProjectionStateFailed")]
+    public partial void ProjectionStateFailed(string code, string name, string entity, string reason);
+
     [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
     private partial void LogStarted(string job, long token);
 

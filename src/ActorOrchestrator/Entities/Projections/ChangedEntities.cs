@@ -15,6 +15,7 @@ internal sealed class ChangedEntities : IAsyncDisposable
     private readonly Lock _lock = new();
     private readonly OrchestratorSetting _setting;
     private readonly EntityKeys _keys;
+    private readonly ByteString _heartbeat;
     private readonly IEtcdWatcher _watcher;
     private readonly Task _collecting;
     private HashSet<ByteString> _changed = [];
@@ -28,12 +29,21 @@ internal sealed class ChangedEntities : IAsyncDisposable
         _keys = keys;
         _revision = revision;
         _arrived = new TaskCompletionSource(setting.Continuations);
-        _watcher = setting.Etcd.Watch.Open(
-            new(KeyRange.Prefix(keys.Records)) { StartRevision = revision + 1, ProgressNotify = true });
+        var states = KeyRange.Prefix(keys.Records);
+        _heartbeat = states.End;
+        var withHeartbeat = KeyRange.Between(states.Key, ByteString.CopyFrom([.. _heartbeat.Span, 0]));
+        _watcher = setting.Etcd.Watch.Open(new(withHeartbeat) { StartRevision = revision + 1 });
         _collecting = CollectAsync();
     }
 
     public bool IsLive => _watcher.Phase is WatchPhase.Live;
+
+    /// <summary>A write that moves the watch forward without a change of an entity.</summary>
+    /// <remarks>The watch of a quiet kind gets no events, so its revision would fall behind etcd's compaction, and the
+    /// next start would rebuild. A progress notification does not help everywhere: before 3.4.25 and 3.5.8 it can
+    /// overtake events, and etcd's gRPC proxy sends none on request. So the watch also covers the first key after the
+    /// states, which belongs to no kind.</remarks>
+    public RequestOp Heartbeat => Op.Put(_heartbeat, ByteString.Empty);
 
     /// <summary>Completes when there is something to take.</summary>
     public Task Arrived => _arrived.Task;
@@ -83,7 +93,7 @@ internal sealed class ChangedEntities : IAsyncDisposable
 
     private bool TryAdd(WatchBatch batch)
     {
-        TaskCompletionSource arrived;
+        TaskCompletionSource? arrived;
         lock (_lock)
         {
             foreach (Event change in batch.Events)
@@ -91,19 +101,16 @@ internal sealed class ChangedEntities : IAsyncDisposable
                 _changed.Add(change.Kv.Key);
             }
 
-            _revision = Math.Max(_revision, Math.Max(batch.LastRevision, batch.CompleteTo));
-            arrived = _arrived;
+            _changed.Remove(_heartbeat);
+            _revision = Math.Max(_revision, batch.LastRevision);
+            arrived = _changed.Count > 0 ? _arrived : null;
             if (_changed.Count > MaxKeys)
             {
                 return false;
             }
         }
 
-        if (!batch.IsProgress)
-        {
-            arrived.TrySetResult();
-        }
-
+        arrived?.TrySetResult();
         return true;
     }
 }

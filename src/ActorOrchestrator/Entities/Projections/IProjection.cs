@@ -2,7 +2,8 @@ namespace ActorOrchestrator;
 
 /// <summary>Keeps a copy of the states of a kind elsewhere, such as in a table for lists and searches.</summary>
 /// <remarks>It runs on one process at a time, and is created from a new scope of the container for each call. If a call
-/// throws, its job is retried, and nothing is skipped.</remarks>
+/// throws, its entities are retried in smaller batches, so a state that is refused holds up no other. Nothing is
+/// skipped.</remarks>
 /// <typeparam name="TState">As in <c>AddEntities</c>.</typeparam>
 public interface IProjection<TState>
 {

@@ -1,9 +1,6 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
-using ActorOrchestrator.Entities.States;
 using ActorOrchestrator.Keys.Json;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Entities.Projections;
 
@@ -27,39 +24,10 @@ internal static class ProjectionKind
         Task RunAsync(JobInstance job)
         {
             JobKind entities = EntityKind.Find<TState>(job.Setting.Options.Jobs, kind);
-            return new ProjectionRunner(job, entities.Name, new Target<TProjection, TState>(job.Setting, entities))
-                .RunAsync();
-        }
-    }
-
-    private sealed class Target<TProjection, TState>(OrchestratorSetting setting, JobKind entities) : IProjectionTarget
-        where TProjection : class, IProjection<TState>
-    {
-        private readonly ICodec<TState> _codec = ((EntityOptions<TState>)entities.Entities!).Codec;
-
-        public Task ApplyAsync(List<StoredState> states, CancellationToken cancel) => CallAsync(
-            projection => projection.ApplyAsync(states.ConvertAll(one => one.Decode(entities.Name, _codec)), cancel));
-
-        public Task SweepAsync(long revision, CancellationToken cancel) =>
-            CallAsync(projection => projection.SweepAsync(revision, cancel));
-
-        // A scope that lasted as long as the job would keep a DbContext, and all rows that it has ever tracked.
-        private async Task CallAsync(Func<TProjection, Task> call)
-        {
-            await setting.LeaveLoop();
-            AsyncServiceScope? scope = setting.Services?.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
-            try
-            {
-                await ScopedCall.RunAsync(scope?.ServiceProvider ?? setting.Services ?? ActorProducer.NoServices, call)
-                    .ConfigureAwait(false);
-            }
-            finally
-            {
-                if (scope is { } own)
-                {
-                    await own.DisposeAsync().ConfigureAwait(false);
-                }
-            }
+            var store = new EntityStoreClient(job.Setting.Entities.Inboxes, entities.Name);
+            ICodec<TState> codec = ((EntityOptions<TState>)entities.Entities!).Codec;
+            var target = new ProjectionTarget<TProjection, TState>(job.Setting, store, codec);
+            return new ProjectionRunner(job, store, target).RunAsync();
         }
     }
 }

@@ -230,6 +230,12 @@ internal static class JobCatalogue
             "Its inbox has commands, reminders or dead letters, which would be deleted with it.",
             "Run ao inbox show. Resume the job to handle them, discard them, or delete the job."),
         new(
+            "AO-JOB-0346",
+            "A projection cannot apply the state of an entity.",
+            "The state cannot be read, or ApplyAsync has thrown for a batch with only that state. It is retried, and "
+                + "other states continue. A rebuild does not sweep until it is applied.",
+            "Run `ao job show NAME/NAME` for the error. Fix the projection or its database, or change the entity."),
+        new(
             "AO-JOB-0360",
             "A process has more jobs than it can hand over within DrainTimeout.",
             "A graceful shutdown moves about 500 jobs a second, and fewer if etcd is slow or their last saves are "
