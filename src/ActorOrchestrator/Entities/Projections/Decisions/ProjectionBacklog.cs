@@ -89,7 +89,7 @@ internal sealed class ProjectionBacklog
         return new ProjectionBatch(ids, _newPace);
     }
 
-    /// <returns>The lone state whose retry has been due the longest. Null if none may be tried now.</returns>
+    /// <returns>A lone state whose retry is due. Null if none may be tried now.</returns>
     public ProjectionBatch? TakeRetry(TimeSpan now)
     {
         if (_lone.Count == 0 || !_lonePace.Allows(now))
@@ -97,8 +97,11 @@ internal sealed class ProjectionBacklog
             return null;
         }
 
-        (string id, LoneState first) = _lone.MinBy(one => one.Value.RetryAt ?? TimeSpan.MaxValue);
-        return first.RetryAt <= now ? new ProjectionBatch([id], _lonePace) : null;
+        // A healthy state also ends up alone, for example by a deadlock. It must not queue behind all the refused ones.
+        string? id = _lone.Where(one => one.Value.RetryAt <= now)
+            .OrderBy(one => RetryDelay(one.Value.Failures)).ThenBy(one => one.Value.RetryAt)
+            .Select(one => one.Key).FirstOrDefault();
+        return id is null ? null : new ProjectionBatch([id], _lonePace);
     }
 
     /// <summary>Call it for each batch, before the next one is taken.</summary>
@@ -142,6 +145,8 @@ internal sealed class ProjectionBacklog
         return _failed.Count > 0 && error is not null ? new ProjectionFailure(error, _failed.Count, named) : null;
     }
 
+    private static TimeSpan RetryDelay(int failures) => Backoff.Doubled(FirstRetry, LongestRetry, failures);
+
     private void OnApplied(string[] ids)
     {
         foreach (string id in ids)
@@ -167,9 +172,8 @@ internal sealed class ProjectionBacklog
     private FailedState SetAside(string id, Exception fault, TimeSpan now)
     {
         int failures = _lone.GetValueOrDefault(id)?.Failures ?? 0;
-        TimeSpan retryAt = now + Backoff.Doubled(FirstRetry, LongestRetry, failures);
         _failed.Add(id);
-        _lone[id] = new LoneState(failures + 1, retryAt, ProjectionFailure.TextOf(fault));
+        _lone[id] = new LoneState(failures + 1, now + RetryDelay(failures), ProjectionFailure.TextOf(fault));
         return new FailedState(id, fault, IsFirstFailure: failures == 0);
     }
 
