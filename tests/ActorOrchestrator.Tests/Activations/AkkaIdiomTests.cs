@@ -249,7 +249,7 @@ public sealed class AkkaIdiomTests
         string told = (await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync())).Message;
 
         Assert.All(
-            (string[])["(3 errors)", "IComparable cannot", "replyTo is an IActorRef", "each parameter of its"],
+            (string[])["(3 errors)", "IComparable cannot", "replyTo is of type IActorRef", "each parameter of its"],
             expected => Assert.Contains(expected, told, StringComparison.Ordinal));
     }
 
