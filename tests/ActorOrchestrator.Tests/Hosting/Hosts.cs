@@ -23,8 +23,10 @@ internal static class Hosts
         return $"http://{socket.LocalEndPoint}";
     }
 
-    public static IHost Build(Action<IServiceCollection> configure) =>
-        new HostBuilder().ConfigureServices(configure).Build();
+    // A stop that hangs must fail its test, and the host's own timeout would end it before Long is over.
+    public static IHost Build(Action<IServiceCollection> configure) => new HostBuilder()
+        .ConfigureHostOptions(host => host.ShutdownTimeout = Timeout.InfiniteTimeSpan)
+        .ConfigureServices(configure).Build();
 
     /// <summary>Adds an actor system, and to it or beside it the orchestrator "bank".</summary>
     public static IServiceCollection AddBank(
