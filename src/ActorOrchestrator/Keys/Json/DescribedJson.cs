@@ -70,6 +70,9 @@ internal sealed class DescribedJson
             Writing.Value![number] = (owner, shape);
             return number;
         };
+
+        // A converter may extend these options, and leave out the members that cannot be set.
+        mark.Set = static (_, _) => { };
         contract.Properties.Add(mark);
     }
 
