@@ -20,7 +20,8 @@ public sealed class EtcdClientOptions
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The interval between keep-alive pings on a connection with calls in progress.</summary>
-    /// <value>The default is 10 seconds; 1 second to 1 day.</value>
+    /// <value>The default is 10 seconds; 1 second to 1 day. etcd closes a connection that is pinged more often than
+    /// its <c>--grpc-keepalive-min-time</c>, which is 5 seconds by default.</value>
     public TimeSpan KeepAliveInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long to wait for a response after a ping before closing the connection.</summary>

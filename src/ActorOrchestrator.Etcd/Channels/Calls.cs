@@ -35,8 +35,8 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
         bool isCertified = options is { Password: null, Tls.CertificateFile: not null };
         Tokens = new TokenSource(this, isCertified ? null : options.User, options.Password);
         Instruments = new Instruments(EndpointStatuses);
-        Gateway = transport is NetworkTransport
-            ? new GatewayClient(NetworkOptions.From(options), () => Tokens.TryGet(out string? token) ? token : null)
+        BlockingKeepAlive = transport is NetworkTransport
+            ? new(NetworkOptions.From(options), () => Tokens.TryGet(out string? token) ? token : null)
             : null;
     }
 
@@ -44,7 +44,7 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
 
     public IEtcdTransport Transport { get; }
 
-    public GatewayClient? Gateway { get; }
+    public BlockingKeepAlive? BlockingKeepAlive { get; }
 
     public DeadlineWheel Wheel { get; }
 

@@ -28,7 +28,7 @@ internal interface IEtcdCalls
     IReadOnlyList<EtcdEndpoint> Endpoints => [];
 
     /// <summary>Null if the transport is not the client's own, so that nothing is known of its connections.</summary>
-    GatewayClient? Gateway => null;
+    BlockingKeepAlive? BlockingKeepAlive => null;
 
     /// <summary>Tells that an endpoint does not answer on a stream that is open there: the next goes
     /// elsewhere.</summary>

@@ -16,8 +16,8 @@ namespace ActorOrchestrator.Etcd;
 /// The monotonic clock may fall behind while a machine is suspended. Work that must never be done twice needs a fencing
 /// token, see <see cref="Leadership.Token"/>.
 /// </para>
-/// <para>The deadline does not need the thread pool. While the pool is full, the lease is renewed through etcd's JSON
-/// gateway, unless the application has supplied the transport.</para>
+/// <para>The deadline does not need the thread pool. While the pool is full, the lease is renewed on dedicated
+/// threads, unless the application has supplied the transport.</para>
 /// <para>All members are thread-safe.</para>
 /// </remarks>
 public sealed partial class EtcdSession : IAsyncDisposable

@@ -20,7 +20,7 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
 
     public LeaseClock Clock { get; private set; } = clock;
 
-    /// <summary>Whether there are other endpoints, or a gateway, to ask when an answer is overdue.</summary>
+    /// <summary>Whether there are other endpoints, or standby renewals, for an answer that is overdue.</summary>
     public bool HasAlternatives { get; init; }
 
     /// <summary>After how long an answer is overdue.</summary>

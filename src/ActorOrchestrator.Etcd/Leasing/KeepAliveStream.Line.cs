@@ -76,11 +76,11 @@ internal sealed partial class KeepAliveStream
                 $"this process stood still for {time.TotalSeconds:F1} s, and did not renew its lease in time");
         }
 
-        string gateway = Standby?.Failure is { } why ? $", and etcd's JSON gateway did not renew it ({why})" : "";
+        string standby = Standby?.Failure is { } why ? $", and a renewal without the pool has failed ({why})" : "";
         return poolWait < PoolWatch.MaxWait ? null : string.Create(
             CultureInfo.InvariantCulture,
             $"the lease was not renewed while this process's thread pool was full for {poolWait.TotalSeconds:F1} s"
-            + $"{gateway}");
+            + $"{standby}");
     }
 
     private void GiveUp(KeepAliveLine? silent, bool blamesEndpoint)

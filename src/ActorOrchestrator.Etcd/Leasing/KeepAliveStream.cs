@@ -33,8 +33,8 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     private int _failures;
     private bool _closed;
 
-    private StandbyRenewals? Standby => calls.Gateway is { } gateway
-        ? LazyInitializer.EnsureInitialized(ref field, () => new(calls, gateway, AnsweredByGateway))
+    private StandbyRenewals? Standby => calls.BlockingKeepAlive is { } sender
+        ? LazyInitializer.EnsureInitialized(ref field, () => new(calls, sender, AnsweredOnStandby))
         : null;
 
     /// <summary>Begins to keep a session's lease alive; the first request is sent at once.</summary>
@@ -46,7 +46,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
         TimeSpan now = calls.Time.Instant();
         var schedule = new KeepAliveSchedule(clock, margin, now, calls.NextRandom())
         {
-            HasAlternatives = calls.Endpoints.Count > 1 || calls.Gateway is not null,
+            HasAlternatives = calls.Endpoints.Count > 1 || calls.BlockingKeepAlive is not null,
         };
         var lease = new KeptLease(session, schedule);
         lock (_gate)
@@ -183,7 +183,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
         }
     }
 
-    private void AnsweredByGateway(long leaseId, TimeSpan sentAt, long ttl)
+    private void AnsweredOnStandby(long leaseId, TimeSpan sentAt, long ttl)
     {
         EtcdSession? gone;
         lock (_gate)

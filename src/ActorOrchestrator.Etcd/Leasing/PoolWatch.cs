@@ -54,7 +54,6 @@ internal sealed partial class PoolWatch(TimeProvider time, ILogger log) : IThrea
         EventId = 646,
         Level = LogLevel.Warning,
         Message = "AO-ETC-0646 Work has waited {Seconds:F1} s for this process's thread pool, and {Waiting} items are "
-            + "queued. All work is late, and sessions depend on etcd's JSON gateway. "
-            + "Move blocking calls off the pool.")]
+            + "queued. All work is late. Move blocking calls off the pool.")]
     private static partial void LogFull(ILogger log, double seconds, long waiting);
 }

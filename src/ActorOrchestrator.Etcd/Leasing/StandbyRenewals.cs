@@ -6,9 +6,10 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <summary>Renews leases on threads of its own while the thread pool, which gRPC needs, is full (decision 0023).
 /// Thread-safe.</summary>
 /// <param name="calls">Has the endpoints and the clock.</param>
-/// <param name="gateway">Sends the requests.</param>
+/// <param name="sender">Sends the requests.</param>
 /// <param name="onAnswered">Gets a lease's id, when its request was sent, and its TTL. Called without a lock.</param>
-internal sealed class StandbyRenewals(IEtcdCalls calls, GatewayClient gateway, Action<long, TimeSpan, long> onAnswered)
+internal sealed class StandbyRenewals(
+    IEtcdCalls calls, BlockingKeepAlive sender, Action<long, TimeSpan, long> onAnswered)
 {
     private const int MaxThreads = 16;
 
@@ -81,7 +82,7 @@ internal sealed class StandbyRenewals(IEtcdCalls calls, GatewayClient gateway, A
         long ttl;
         try
         {
-            ttl = gateway.Renew(endpoint, leaseId);
+            ttl = sender.Renew(endpoint, leaseId);
         }
         catch (Exception failure)
         {

@@ -23,10 +23,10 @@ public sealed class FullPoolTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Alone)]
-    public async Task A_leader_with_a_full_pool_keeps_its_session_with_TLS_and_a_login_when_a_member_is_lost()
+    public async Task A_leader_with_a_full_pool_keeps_its_session_with_TLS_a_login_no_gateway_and_a_lost_member()
     {
-        await using ServerCluster cluster =
-            await ServerCluster.StartAsync(new() { Members = 3, Tls = true, Flags = ["--bcrypt-cost=4"] });
+        await using ServerCluster cluster = await ServerCluster.StartAsync(
+            new() { Members = 3, Tls = true, Flags = ["--bcrypt-cost=4", "--enable-grpc-gateway=false"] });
         string endpoints = string.Join(',', cluster.Members.Select(member => member.Endpoint));
         string connection = $"Endpoints={endpoints};CaFile={cluster.Members[0].Tls!.CaFile}";
         ServerProcess follower;

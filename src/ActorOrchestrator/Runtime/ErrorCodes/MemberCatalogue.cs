@@ -50,7 +50,7 @@ internal static class MemberCatalogue
             "AO-SES-1506",
             "This process was too late to keep its session.",
             "It stood still: it was suspended, swapped out, throttled, or in a debugger or a garbage collection. Or "
-                + "its thread pool was full and etcd's JSON gateway did not renew the lease; the message says why.",
+                + "its thread pool was full and a renewal without the pool has failed; the message says why.",
             "Look at this process and its machine first: CPU limit, memory, blocking calls. Raise SessionTtl if "
                 + "pauses of that length are normal. A full pool can also hide that etcd did not answer."),
     ];

@@ -1,22 +1,17 @@
-using System.Globalization;
+using System.Buffers;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using System.Text.Json;
 
 namespace ActorOrchestrator.Etcd.Channels.Network;
 
-/// <summary>Renews a lease through etcd's JSON gateway, on the caller's thread alone. Thread-safe.</summary>
-/// <remarks>Even the synchronous methods of HttpClient connect on the thread pool. A request of HTTP/1.0 is one write,
-/// and its response is all that comes until the server closes the connection.</remarks>
+/// <summary>Renews a lease with a gRPC call on a new connection, on the caller's thread alone. Thread-safe.</summary>
+/// <remarks>Even the synchronous methods of HttpClient connect on the thread pool. etcd's JSON gateway would be simpler
+/// to call, but it is missing from the client port with the settings that etcd recommends for production.</remarks>
 /// <param name="options">Of the client.</param>
 /// <param name="token">Returns the client's present auth token; null for none.</param>
-internal sealed class GatewayClient(NetworkOptions options, Func<string?> token)
+internal sealed class BlockingKeepAlive(NetworkOptions options, Func<string?> token)
 {
-    private const int MaxResponseBytes = 16 << 10;
-    private const int MaxQuotedLength = 256;
-
     private readonly TimeProvider _timers = ThreadTimers.For(options.Time);
 
     /// <returns>The lease's TTL in seconds; 0 if it is gone.</returns>
@@ -48,7 +43,6 @@ internal sealed class GatewayClient(NetworkOptions options, Func<string?> token)
         var files = TlsFiles.Read(options.Tls);
         using X509Certificate2? certificate = files.Certificate;
         SslClientAuthenticationOptions tls = files.ToOptions(options.Tls.ServerName ?? endpoint.Host, options.Secret);
-        tls.ApplicationProtocols = null;
         using var secure = new SslStream(plain);
         secure.AuthenticateAsClient(tls);
         return Exchange(secure, endpoint, leaseId);
@@ -56,25 +50,32 @@ internal sealed class GatewayClient(NetworkOptions options, Func<string?> token)
 
     private long Exchange(Stream stream, EtcdEndpoint endpoint, long leaseId)
     {
-        string body = string.Create(CultureInfo.InvariantCulture, $$"""{"ID":"{{leaseId}}"}""");
-        string login = token() is { } known ? $"Authorization: {known}\r\n" : "";
-        stream.Write(Encoding.ASCII.GetBytes(
-            $"POST /v3/lease/keepalive HTTP/1.0\r\nHost: {endpoint.Authority}\r\n{login}"
-            + $"Grpc-Metadata-{GrpcHeaders.RequireLeader}: {GrpcHeaders.RequireLeaderTrue}\r\n"
-            + $"Content-Length: {body.Length}\r\n\r\n{body}"));
-        byte[] buffer = new byte[MaxResponseBytes];
-        int read = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
-        string[] parts = Encoding.UTF8.GetString(buffer, 0, read).Split("\r\n\r\n", 2);
-        string status = parts[0].Split('\r')[0];
-        if (parts is [_, var json] && status.Split(' ') is [_, "200", ..]
-            && JsonElement.Parse(json).TryGetProperty("result", out JsonElement result))
+        List<(string Name, string Value)> headers =
+        [
+            (":method", "POST"),
+            (":scheme", endpoint.Tls ? "https" : "http"),
+            (":path", EtcdMethods.LeaseKeepAlive.Path),
+            (":authority", endpoint.Authority),
+            (GrpcHeaders.ContentType, GrpcHeaders.ContentTypeGrpc),
+            (GrpcHeaders.Te, GrpcHeaders.TeTrailers),
+            (GrpcHeaders.RequireLeader, GrpcHeaders.RequireLeaderTrue),
+        ];
+        if (token() is { } known)
         {
-            // The gateway leaves out a number that is 0.
-            return result.TryGetProperty("TTL", out JsonElement ttl) ? long.Parse($"{ttl}", provider: null) : 0;
+            headers.Add((GrpcHeaders.Token, known));
         }
 
-        string answer = $"{status} {parts.ElementAtOrDefault(1)}".Trim();
-        answer = answer[..Math.Min(answer.Length, MaxQuotedLength)];
-        throw new IOException($"it answered '{UserText.Escape(answer)}'");
+        var request = new ArrayBufferWriter<byte>();
+        GrpcFrameWriter.Write(request, new LeaseKeepAliveRequest { ID = leaseId });
+        byte[] body = Http2Exchange.Run(stream, headers, request.WrittenSpan);
+        if (body.Length <= GrpcFrameWriter.PrefixBytes)
+        {
+            throw new IOException("it has refused the request; the login may have expired, or it has no leader");
+        }
+
+        // A TTL of 0 ends the session, so an answer that is about anything else must not pass for one.
+        LeaseKeepAliveResponse answer =
+            LeaseKeepAliveResponse.Parser.ParseFrom(body.AsSpan(GrpcFrameWriter.PrefixBytes));
+        return answer.ID == leaseId ? answer.TTL : throw new IOException("its answer is not about this lease");
     }
 }
