@@ -9,12 +9,15 @@ x-member: &member
   # The variables that the files of feeds name, such as passwords.
   env_file:
     - {path: feeds.env, required: false}
-  secrets: [secret-key]
+  # Compose would make the file readable by every user, which ao refuses. 1654 is the image's user.
+  secrets: &secrets
+    - {source: secret-key, uid: "1654", gid: "1654", mode: 0400}
   mem_limit: 2g
   depends_on:
     etcd:
       condition: service_healthy
-  restart: on-failure
+  # With on-failure, the containers would stay down after a reboot.
+  restart: unless-stopped
   # 30 seconds to hand the work over, and 5 to give the leadership back.
   stop_grace_period: 45s
 
@@ -30,7 +33,7 @@ services:
     environment:
       AO_ENDPOINTS: https://127.0.0.1:2379
       AO_SECRET_KEY_FILE: /run/secrets/secret-key
-    secrets: [secret-key]
+    secrets: *secrets
     # The store is in memory, and its quota follows this limit.
     mem_limit: 2g
     healthcheck:
@@ -38,7 +41,7 @@ services:
       interval: 10s
     ports:
       - 127.0.0.1:2379:2379
-    restart: on-failure
+    restart: unless-stopped
     volumes:
       - etcd:/home/app
 

@@ -108,6 +108,8 @@ spec:
         - name: secret
           secret:
             secretName: ao-secret-key
+            # ao refuses a file that every user can read. It reads this one through the fsGroup.
+            defaultMode: 0440
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -227,6 +229,7 @@ spec:
         - name: secret
           secret:
             secretName: ao-secret-key
+            defaultMode: 0440
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -296,6 +299,7 @@ spec:
             - name: secret
               secret:
                 secretName: ao-secret-key
+                defaultMode: 0440
             - name: backup
               persistentVolumeClaim:
                 claimName: ao-backup

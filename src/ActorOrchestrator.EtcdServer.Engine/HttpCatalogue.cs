@@ -47,9 +47,10 @@ internal static class HttpCatalogue
         new(
             "AO-SRV-7209",
             "The cluster secret is missing or cannot be used.",
-            "An address beyond loopback uses http or has no shared secret, or the secret's file is not valid.",
-            "Give every process the same valid file in AO_SECRET_KEY_FILE. Create a secret only if the cluster has "
-            + "none yet."),
+            "An address beyond loopback uses http or has no shared secret, or the secret's file is not valid, or "
+            + "every user can read it.",
+            "Give every process the same valid file in AO_SECRET_KEY_FILE, with the mode 600. Create a secret only if "
+            + "the cluster has none yet."),
         new(
             "AO-SRV-7210",
             "The server cannot listen on a peer address.",

@@ -1,6 +1,3 @@
-using YamlDotNet.Core;
-using YamlDotNet.Serialization;
-
 namespace ActorOrchestrator.Packages.Tests;
 
 /// <summary>
@@ -43,13 +40,9 @@ public sealed class OperateTests(PackedFeed feed)
         Assert.Equal([$"image: actororchestrator/ao:{Published.Version}"], images.Distinct(StringComparer.Ordinal));
     }
 
-    private static IEnumerable<string[]> OfCompose()
-    {
-        var parser = new MergingParser(new Parser(new StringReader(Checkout.Read("docs/operate/compose.yaml"))));
-        var compose = new DeserializerBuilder().Build().Deserialize<Dictionary<string, object>>(parser);
-        return ((Dictionary<object, object>)compose["services"]).Values.Cast<Dictionary<object, object>>()
+    private static IEnumerable<string[]> OfCompose() =>
+        ManifestTests.ComposeServices()
             .Select(service => ((List<object>)service["command"]).Cast<string>().ToArray());
-    }
 
     private static IEnumerable<string[]> OfKubernetes() =>
         Checkout.Read("docs/operate/kubernetes.yaml").Replace("$(POD)", "ao-etcd-0").Split("args:\n").Skip(1)

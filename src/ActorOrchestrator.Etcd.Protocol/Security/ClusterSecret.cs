@@ -11,11 +11,14 @@ internal sealed partial class ClusterSecret
     /// <summary>The environment variable, and the setting of a host, that names the file.</summary>
     public const string Setting = "AO_SECRET_KEY_FILE";
 
-    public const string HowToShare = "Run `ao secret create secret.key` (or `openssl rand -hex 32 > secret.key`) "
-        + $"once, copy the file to every machine, and set {Setting} to its path.";
+    public const string HowToShare = "Run `ao secret create secret.key` once, copy the file to every machine with the "
+        + $"mode 600, and set {Setting} to its path.";
 
     private const int MaxFileChars = 4096;
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>How often a process with open connections looks for a change of the file.</summary>
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     // A user without a writable home folder still gets a private store, which only this process can reach.
     private static readonly Lazy<string> ProcessSecret = new(SecretRing.NewText);
@@ -96,7 +99,10 @@ internal sealed partial class ClusterSecret
 
         try
         {
-            File.Move(temporary, path, overwrite);
+            if (overwrite || !TryLink(path, temporary))
+            {
+                File.Move(temporary, path, overwrite);
+            }
         }
         finally
         {
@@ -132,24 +138,65 @@ internal sealed partial class ClusterSecret
         }
     }
 
+    // On Unix, File.Move looks for the target and then renames, so two first processes could replace each other's
+    // secret. A link fails if its name exists.
+    private static bool TryLink(string path, string target)
+    {
+        try
+        {
+            File.CreateHardLink(path, target);
+            return true;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException && !File.Exists(path))
+        {
+            return false; // Some file systems have no hard links.
+        }
+    }
+
     /// <returns>Why the file is unusable; null if it is usable.</returns>
     private string? TryRefresh()
     {
         try
         {
-            string text = IsShared ? ReadText() : ReadOwn();
-            if (!text.Equals(_text, StringComparison.Ordinal))
+            // A file that has disappeared is not created again, since passwords may be stored with its secret.
+            IsTemporary = !IsShared && (_ring is null || IsTemporary) && !File.Exists(Path) && !TryCreate();
+            (string text, bool isExposed) = IsTemporary ? (ProcessSecret.Value, false) : ReadFile();
+            if (isExposed)
             {
-                var ring = SecretRing.Parse(text);
-                LogChange(ring);
-                (_ring, _text) = (ring, text);
+                KeepOnly(SecretRing.Parse(text));
+                throw new IOException(
+                    $"Every user of this machine has access to it. Run `chmod 600 {Path}`, and replace the secret if "
+                    + "someone may have read it. On Kubernetes, set defaultMode: 0440 on its volume, and an fsGroup.");
             }
 
+            Use(text);
             return null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or FormatException)
         {
             return Describe(failure);
+        }
+    }
+
+    private void Use(string text)
+    {
+        if (!text.Equals(_text, StringComparison.Ordinal))
+        {
+            var ring = SecretRing.Parse(text);
+            LogChange(ring);
+            (_ring, _text) = (ring, text);
+        }
+    }
+
+    // Someone may end a leaked secret with a file that has the wrong mode. That file adds no secret, but the leaked one
+    // must not stay in force because of it.
+    private void KeepOnly(SecretRing listed)
+    {
+        string[] known = [.. _ring?.Secrets.Select(Convert.ToHexString) ?? []];
+        string[] kept = [.. known.Intersect(listed.Secrets.Select(Convert.ToHexString), StringComparer.Ordinal)];
+        if (kept.Length > 0 && kept.Length < known.Length)
+        {
+            Use(string.Join('\n', kept));
         }
     }
 
@@ -166,25 +213,6 @@ internal sealed partial class ClusterSecret
         {
             Dropped(_log, "AO-SRV-7209", Path, _ring.Id);
         }
-    }
-
-    private string ReadOwn()
-    {
-        // A file that has disappeared is not created again, since passwords may be stored with its secret.
-        IsTemporary = (_ring is null || IsTemporary) && !File.Exists(Path) && !TryCreate();
-        if (IsTemporary)
-        {
-            return ProcessSecret.Value;
-        }
-
-        // In a home folder that others can write, such as /tmp, another user may have put the file there.
-        const UnixFileMode OfOthers = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
-        if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(Path) & OfOthers) is not UnixFileMode.None)
-        {
-            throw new IOException("Other users have access to it. If it is yours, run chmod 600 on it.");
-        }
-
-        return ReadText();
     }
 
     private bool TryCreate()
@@ -206,11 +234,16 @@ internal sealed partial class ClusterSecret
         }
     }
 
-    private string ReadText()
+    // The group may have access, because that is how Kubernetes and systemd give a file to a service.
+    private (string Text, bool IsExposed) ReadFile()
     {
-        using var reader = new StreamReader(Path);
+        const UnixFileMode OfOthers = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+        using FileStream file = File.OpenRead(Path);
+        using var reader = new StreamReader(file);
         Span<char> text = stackalloc char[MaxFileChars];
-        return new string(text[..reader.ReadBlock(text)]);
+        bool isExposed = !OperatingSystem.IsWindows()
+            && (File.GetUnixFileMode(file.SafeFileHandle) & OfOthers) is not UnixFileMode.None;
+        return (new string(text[..reader.ReadBlock(text)]), isExposed);
     }
 
     private string Describe(Exception failure)

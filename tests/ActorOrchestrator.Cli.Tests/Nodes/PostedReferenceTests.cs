@@ -47,7 +47,7 @@ public sealed class PostedReferenceTests : IAsyncLifetime
         }
 
         string host = $"127.0.0.1:{((IPEndPoint)hook.LocalEndPoint!).Port}";
-        string reference = await ReferenceToAsync("url", $"http://{host}/hook");
+        string reference = ReferenceTo("url", $"http://{host}/hook");
         await using NodeHost node = await StartAsync(ReferencePolicy.Unconfined);
 
         string answer = await PostAsync(node.Address, "dryRun=true", $"type: http, url: '{reference}'");
@@ -77,7 +77,7 @@ public sealed class PostedReferenceTests : IAsyncLifetime
     [InlineData("--key", "secret", "a secret of the node itself")]
     public async Task The_options_of_the_command_decide_what_a_dry_run_refuses(string option, string path, string why)
     {
-        string reference = await ReferenceToAsync("secret", RandomNumberGenerator.GetHexString(64));
+        string reference = ReferenceTo("secret", RandomNumberGenerator.GetHexString(64));
         using var output = new StringWriter();
         using var stop = new CancellationTokenSource();
         var synchronized = TextWriter.Synchronized(output);
@@ -118,10 +118,10 @@ public sealed class PostedReferenceTests : IAsyncLifetime
         }
     }
 
-    private async Task<string> ReferenceToAsync(string name, string value)
+    private string ReferenceTo(string name, string value)
     {
         string path = Path.Combine(_folder.FullName, name);
-        await File.WriteAllTextAsync(path, value);
+        ClusterSecret.WritePrivate(path, value, overwrite: true);
         return $"${{file:{path}}}";
     }
 

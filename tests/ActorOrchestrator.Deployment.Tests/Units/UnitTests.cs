@@ -11,7 +11,11 @@ public sealed class UnitTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("ao-units-").FullName;
 
-    public UnitTests() => File.WriteAllText(Path.Combine(_folder, "secret.key"), new string('7', 64));
+    public UnitTests()
+    {
+        using var secret = new SecretFile();
+        File.Copy(secret.Path, Path.Combine(_folder, "secret.key")); // The copy keeps the mode.
+    }
 
     [MachinesFact]
     public async Task A_backup_is_saved_and_a_client_without_the_secret_is_refused()

@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -96,6 +97,60 @@ public sealed class ClusterSecretTests : IDisposable
         Assert.True(secret.Read().IsToken(old));
         _file.Write("2");
         Assert.False(secret.Read().IsToken(old));
+    }
+
+    [UnixFact]
+    [UnsupportedOSPlatform("windows")]
+    public void A_file_that_every_user_can_read_or_write_is_refused_and_one_of_a_group_is_not()
+    {
+        string link = $"{_file.Path}.link"; // Kubernetes mounts a secret as a link, whose own mode is 777.
+        File.CreateSymbolicLink(link, _file.Path);
+
+        foreach (UnixFileMode others in (UnixFileMode[])[UnixFileMode.OtherRead, UnixFileMode.OtherWrite])
+        {
+            File.SetUnixFileMode(_file.Path, UnixFileMode.UserRead | others);
+            string message = Assert.Throws<IOException>(() => ClusterSecret.Find(link).Read()).Message;
+            Assert.Contains($"chmod 600 {link}", message, StringComparison.Ordinal);
+        }
+
+        File.SetUnixFileMode(_file.Path, UnixFileMode.UserRead | UnixFileMode.GroupRead);
+        Assert.Equal(SecretRing.Parse(One).Id, ClusterSecret.Find(link).Read().Id);
+    }
+
+    [UnixFact]
+    [UnsupportedOSPlatform("windows")]
+    public void A_replacement_that_every_user_can_read_ends_a_secret_but_adds_none()
+    {
+        string[] tokens = [.. "123".Select(digit => SecretRing.Parse(new string(digit, 64)).Token)];
+        _file.Write("21");
+        var secret = ClusterSecret.Find(_file.Path);
+        Assert.Equal([true, true, false], tokens.Select(secret.Read().IsToken));
+
+        _file.Write("32");
+        File.SetUnixFileMode(_file.Path, UnixFileMode.UserRead | UnixFileMode.OtherRead);
+
+        Assert.Equal([false, true, false], tokens.Select(secret.Read().IsToken));
+    }
+
+    [Fact]
+    public async Task Processes_that_create_the_file_of_their_user_at_once_get_the_same_secret()
+    {
+        const int Processes = 4;
+        using var together = new Barrier(Processes);
+        for (int round = 0; round < 100; round++)
+        {
+            string path = $"{_file.Path}.{round}";
+
+            string[] ids = await Task.WhenAll(Enumerable.Range(0, Processes).Select(_ => Task.Factory.StartNew(
+                () =>
+                {
+                    together.SignalAndWait();
+                    return new ClusterSecret(path, isShared: false, log: null).Read().Id;
+                },
+                CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+
+            Assert.Single(ids.Distinct(StringComparer.Ordinal));
+        }
     }
 
     public void Dispose() => _file.Dispose();

@@ -86,7 +86,7 @@ public sealed class ConfigFilesTests : IDisposable
     [InlineData("", false)]
     public void A_password_is_encrypted_before_it_is_sent_or_it_is_refused(string key, bool isEncrypted)
     {
-        Write("secret.key", new string('a', 64));
+        ClusterSecret.WritePrivate(Path.Combine(_folder.FullName, "secret.key"), new string('a', 64), overwrite: false);
         Write("db.yaml", "source-id: db\nfrom: { host: db, tls: off, user: u, password-env: PW }\n");
         (_ao["PW"], _ao["AO_SECRET_KEY_FILE"]) = ("hunter2", key);
 
