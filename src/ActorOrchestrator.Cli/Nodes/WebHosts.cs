@@ -32,7 +32,8 @@ internal static class WebHosts
     public static (WebApplicationBuilder Builder, string Address) Begin(
         IPEndPoint listen, WebSecurity security, string? advertised, LogLevel level, bool logsJson, TimeProvider time)
     {
-        SecretCertificates? derived = security.DerivesCertificate(listen) ? Derive(listen, security, advertised) : null;
+        SecretCertificates? derived =
+            security.DerivesCertificate(listen) ? Derive(listen, security, advertised, time) : null;
 
         // Others read the address in the member key, which is written before the server of the host is started. So the
         // port is taken here, and who calls too early waits instead of being refused.
@@ -77,7 +78,8 @@ internal static class WebHosts
             ? url.AbsoluteUri.TrimEnd('/')
             : throw new FormatException("--advertise needs a URL that others can reach, such as https://n1:7000.");
 
-    private static SecretCertificates Derive(IPEndPoint listen, WebSecurity security, string? advertised)
+    private static SecretCertificates Derive(
+        IPEndPoint listen, WebSecurity security, string? advertised, TimeProvider time)
     {
         Uri? url = advertised is null ? null : new Uri(advertised);
         if (url is { Scheme: "http" })
@@ -88,7 +90,8 @@ internal static class WebHosts
         }
 
         // A browser and a script have no client certificate. They show the token.
-        return new SecretCertificates(security.Secret, ring => ring.Clients, [$"{listen.Address}", url?.IdnHost ?? ""])
+        string[] hosts = [$"{listen.Address}", url?.IdnHost ?? ""];
+        return new SecretCertificates(security.Secret, ring => ring.Clients, hosts, time)
         {
             RequiresClientCertificate = false,
         };

@@ -46,6 +46,9 @@ internal sealed class DerivedAuthority
     public static bool IsClaimedBy(X509Certificate? certificate) =>
         certificate?.Issuer.StartsWith($"{Owner} CA ", StringComparison.Ordinal) is true;
 
+    /// <summary>Whether one of the trusted CAs has this name, which contains the id of its secret.</summary>
+    public bool Trusts(string issuer) => _roots.Any(root => root.Subject.Equals(issuer, StringComparison.Ordinal));
+
     /// <summary>Signs a certificate that is valid for a server and for a client.</summary>
     /// <param name="hosts">The names and addresses that etcdctl, curl and browsers may use, besides loopback.</param>
     public X509Certificate2 IssueServer(IEnumerable<string> hosts) =>

@@ -108,7 +108,7 @@ internal sealed class AccessRules(EtcdServerOptions options)
     }
 
     /// <summary>The certificate of the client port; null if it has its own, or needs none.</summary>
-    public SecretCertificates? DeriveForClients()
+    public SecretCertificates? DeriveForClients(TimeProvider time)
     {
         if (options.Tls is not null)
         {
@@ -118,16 +118,16 @@ internal sealed class AccessRules(EtcdServerOptions options)
         IEnumerable<string> advertised = options.AdvertiseClientUrls.Concat(Founding.PeerUrls(options))
             .Where(MemberRules.IsPeerUrl).Select(url => AddressOf(url).Host);
         IEnumerable<string> bound = options.ListenClientUrls.Concat(options.ListenMetricsUrls).Select(url => url.Host);
-        return new SecretCertificates(options.Secret, ring => ring.Clients, advertised.Concat(bound));
+        return new SecretCertificates(options.Secret, ring => ring.Clients, advertised.Concat(bound), time);
     }
 
     /// <summary>The certificate between members; null if the member has its own, or no secret to derive one from. A
     /// member whose port is still plain needs it too, to call those that have moved to TLS.</summary>
-    public SecretCertificates? DeriveForMembers()
+    public SecretCertificates? DeriveForMembers(TimeProvider time)
     {
         bool hasSecret = options.Secret.IsShared || DerivedAddresses.Any();
         return options is { PeerTls: null, ActsAsEtcd: false } && hasSecret
-            ? new SecretCertificates(options.Secret, ring => ring.Members, hosts: [])
+            ? new SecretCertificates(options.Secret, ring => ring.Members, hosts: [], time)
             : null;
     }
 

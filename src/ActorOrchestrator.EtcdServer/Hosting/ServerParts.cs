@@ -126,7 +126,7 @@ internal sealed record ServerParts(
         SlowCall = options.WarningUnaryRequestDuration,
         Time = options.Time ?? Clock,
         Tls = options.Tls is { } tls ? Securing(tls) : null,
-        Derived = new AccessRules(options).DeriveForClients(),
+        Derived = new AccessRules(options).DeriveForClients(options.Time ?? Clock),
         MaxRequestBytes = options.MaxRequestBytes,
         Version = Version,
         CorsOrigins = [.. options.Cors],
@@ -140,7 +140,7 @@ internal sealed record ServerParts(
         var access = new AccessRules(options);
         IServerCertificates? certificates = options.PeerTls is { } tls
             ? new ServerCertificates(Securing(tls), time, options.Log)
-            : access.DeriveForMembers();
+            : access.DeriveForMembers(time);
         return new()
         {
             Sockets = new PeerSockets(certificates, [.. options.PeerCertAllowedCn])

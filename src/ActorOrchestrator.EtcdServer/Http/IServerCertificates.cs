@@ -7,4 +7,8 @@ internal interface IServerCertificates
 {
     /// <summary>For the next connection.</summary>
     SslServerAuthenticationOptions Current();
+
+    /// <summary>Closes a connection when the certificate of its other side is no longer trusted.</summary>
+    /// <returns>To be disposed when the connection has ended; null if nothing revokes that certificate.</returns>
+    IDisposable? CloseWhenRevoked(SslStream connection, Action close) => null;
 }

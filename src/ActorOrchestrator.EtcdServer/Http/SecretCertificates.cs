@@ -4,16 +4,18 @@ using System.Security.Cryptography.X509Certificates;
 namespace ActorOrchestrator.EtcdServer.Http;
 
 /// <summary>A server's certificate that is derived from the cluster secret. A changed secret applies from the next
-/// connection on. Thread-safe.</summary>
+/// connection on, and a removed one ends its connections. Thread-safe.</summary>
 /// <param name="secret">It has been read before, so it always has a value.</param>
 /// <param name="authorityOf">Chooses the CA.</param>
 /// <param name="hosts">The names and addresses of the server.</param>
+/// <param name="time">For watching the secret.</param>
 internal sealed class SecretCertificates(
-    ClusterSecret secret, Func<SecretRing, DerivedAuthority> authorityOf, IEnumerable<string> hosts)
+    ClusterSecret secret, Func<SecretRing, DerivedAuthority> authorityOf, IEnumerable<string> hosts, TimeProvider time)
     : IServerCertificates
 {
     private readonly Lock _gate = new();
     private readonly ImmutableArray<string> _hosts = [.. hosts, Environment.MachineName];
+    private readonly SecretWatch _watch = new(secret, authorityOf, time);
     private (DerivedAuthority Authority, SslServerAuthenticationOptions Options)? _last;
 
     /// <summary>False for a server that has another way to know its callers.</summary>
@@ -35,6 +37,10 @@ internal sealed class SecretCertificates(
             return _last!.Value.Options;
         }
     }
+
+    /// <inheritdoc/>
+    public IDisposable? CloseWhenRevoked(SslStream connection, Action close) =>
+        connection.RemoteCertificate is { } verified ? _watch.Add(verified, close) : null;
 
     private SslServerAuthenticationOptions Create(DerivedAuthority authority)
     {

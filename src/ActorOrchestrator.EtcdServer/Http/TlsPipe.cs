@@ -61,9 +61,16 @@ internal sealed class TlsPipe : IDuplexPipe
             throw;
         }
 
+        if (certificates.CloseWhenRevoked(tls, Abort) is { } watched)
+        {
+            connection.ConnectionClosed.UnsafeRegister(_ => watched.Dispose(), null);
+        }
+
         connection.Transport = new TlsPipe(tls);
         connection.Features.Set(CertifiedClient.Of(tls.RemoteCertificate as X509Certificate2));
         return tls.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2;
+
+        void Abort() => connection.Abort(new ConnectionAbortedException("Its cluster secret has been removed."));
     }
 
     /// <summary>Says goodbye, so that the client knows that nothing was cut off.</summary>

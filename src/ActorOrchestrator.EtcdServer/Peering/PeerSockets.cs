@@ -48,8 +48,8 @@ internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableAr
     public Task<Stream> AcceptAsync(Socket socket, bool isTls, CancellationToken cancelled)
     {
         socket.NoDelay = true;
-        Stream plain = new NetworkStream(socket, ownsSocket: true);
-        return isTls ? SecureAsServerAsync(plain, cancelled) : Task.FromResult(plain);
+        var plain = new PeerStream(socket);
+        return isTls ? SecureAsServerAsync(plain, cancelled) : Task.FromResult<Stream>(plain);
     }
 
     /// <summary>Calls a member.</summary>
@@ -62,7 +62,7 @@ internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableAr
         try
         {
             await socket.ConnectAsync(address.IdnHost, address.Port, cancelled).ConfigureAwait(false);
-            Stream plain = new NetworkStream(socket, ownsSocket: true);
+            var plain = new PeerStream(socket);
             return address.Scheme is "https" || CallsOnlyWithTls
                 ? await SecureAsClientAsync(plain, address.IdnHost, cancelled).ConfigureAwait(false)
                 : plain;
@@ -74,12 +74,13 @@ internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableAr
         }
     }
 
-    private async Task<Stream> SecureAsServerAsync(Stream plain, CancellationToken cancelled)
+    private async Task<Stream> SecureAsServerAsync(PeerStream plain, CancellationToken cancelled)
     {
         var tls = new ClientTls(plain);
         try
         {
             await tls.AuthenticateAsServerAsync(certificates!.Current(), cancelled).ConfigureAwait(false);
+            plain.Watch = certificates.CloseWhenRevoked(tls, plain.Dispose);
             string name = CertifiedClient.Of(tls.RemoteCertificate as X509Certificate2)?.CommonName ?? "";
             return allowedNames.IsEmpty || allowedNames.Contains(name, StringComparer.Ordinal)
                 ? tls
@@ -97,7 +98,7 @@ internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableAr
         }
     }
 
-    private async Task<Stream> SecureAsClientAsync(Stream plain, string host, CancellationToken cancelled)
+    private async Task<Stream> SecureAsClientAsync(PeerStream plain, string host, CancellationToken cancelled)
     {
         SslServerAuthenticationOptions own = certificates?.Current()
             ?? throw new InvalidDataException(
@@ -120,6 +121,7 @@ internal sealed class PeerSockets(IServerCertificates? certificates, ImmutableAr
             }
 
             await tls.AuthenticateAsClientAsync(options, cancelled).ConfigureAwait(false);
+            plain.Watch = certificates.CloseWhenRevoked(tls, plain.Dispose);
             return tls;
         }
         catch (AuthenticationException failure)

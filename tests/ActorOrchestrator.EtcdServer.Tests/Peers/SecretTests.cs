@@ -147,6 +147,58 @@ public sealed class SecretTests : IAsyncLifetime
         await SocketCluster.ReadyAsync(await StartAsync("c", o => o.Secret = ClusterSecret.Find(_other.Path)));
     }
 
+    [Fact]
+    public async Task A_removed_secret_ends_the_watch_of_a_client_that_has_kept_it_and_others_reconnect()
+    {
+        _secret.Write("21");
+        using SecretFile leaked = new("12"), replaced = new("12");
+        await using EmbeddedEtcd server =
+            await EmbeddedEtcd.StartAsync(new EtcdServerOptions { Secret = ClusterSecret.Find(_secret.Path) });
+        await using EtcdClient old = Connect(server.Address!.Endpoints[0], leaked, RealTime.Patience);
+        await using EtcdClient current = Connect(server.Address.Endpoints[0], replaced, RealTime.Patience);
+        await using IEtcdWatcher ofOld = old.Watch.Open(new WatchSpec(KeyRange.Prefix("a")) { StartRevision = 1 });
+        await using IEtcdWatcher kept = current.Watch.Open(new WatchSpec(KeyRange.Prefix("a")) { StartRevision = 1 });
+        await RealTime.Expect(Task.WhenAll(ofOld.Created, kept.Created), "the watches");
+
+        replaced.Write("2");
+        _secret.Write("2");
+
+        await RealTime.UntilAsync(() => ofOld.Trouble is not null);
+        await current.Kv.PutAsync("a", "1", options: new CallOptions { Repeat = RepeatRule.Idempotent });
+        await RealTime.Expect(kept.ReadAllAsync().SelectMany(batch => batch.Events).FirstAsync().AsTask(), "the event");
+    }
+
+    [Fact]
+    public async Task A_client_leaves_a_server_that_has_kept_a_removed_secret()
+    {
+        _secret.Write("12");
+        using var ofClient = new SecretFile("21");
+        await using EmbeddedEtcd server =
+            await EmbeddedEtcd.StartAsync(new EtcdServerOptions { Secret = ClusterSecret.Find(_secret.Path) });
+        await using EtcdClient client = Connect(server.Address!.Endpoints[0], ofClient, RealTime.Patience);
+        await using IEtcdWatcher watcher = client.Watch.Open(new WatchSpec(KeyRange.Prefix("a")) { StartRevision = 1 });
+        await RealTime.Expect(watcher.Created, "the watch");
+
+        ofClient.Write("2");
+
+        await RealTime.UntilAsync(() => watcher.Trouble is not null);
+    }
+
+    [Fact]
+    public async Task A_removed_secret_ends_both_links_with_a_member_that_has_kept_it()
+    {
+        _secret.Write("21");
+        _other.Write("12");
+        await SocketCluster.ReadyAsync(
+            await StartAsync("a"), await StartAsync("b", options => options.Secret = ClusterSecret.Find(_other.Path)));
+
+        _secret.Write("2");
+
+        // Each line is from a new handshake: a has closed its own link, and the one from b.
+        await _cluster.LoggedAsync(7211, "the same cluster secret");
+        await _cluster.LoggedAsync(7205, "was not signed by a trusted CA");
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

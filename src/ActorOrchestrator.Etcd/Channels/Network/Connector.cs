@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Etcd.Channels.Network;
 /// <summary>Makes the connections to one endpoint: name, socket and TLS. Thread-safe.</summary>
 internal sealed class Connector(EtcdEndpoint endpoint, NetworkOptions options)
 {
+    private readonly SecretWatch _watch = new(options.Secret, ring => ring.Clients, options.Time);
     private uint _failures;
 
     public EtcdEndpoint Endpoint => endpoint;
@@ -62,6 +63,14 @@ internal sealed class Connector(EtcdEndpoint endpoint, NetworkOptions options)
             SslClientAuthenticationOptions tls =
                 files.ToOptions(options.Tls.ServerName ?? endpoint.Host, options.Secret);
             await secure.AuthenticateAsClientAsync(tls, timeout).ConfigureAwait(false);
+
+            // With certificate files, the client may not have the secret of a server that claims one.
+            if (files is { Authorities: null, Certificate: null } && secure.RemoteCertificate is { } server
+                && DerivedAuthority.IsClaimedBy(server))
+            {
+                plain.Watch = _watch.Add(server, plain.Dispose);
+            }
+
             return secure.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
                 ? secure
                 : throw new AuthenticationException("the peer did not agree to HTTP/2 (ALPN h2)");

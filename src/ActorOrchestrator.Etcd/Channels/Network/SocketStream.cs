@@ -13,6 +13,9 @@ internal sealed class SocketStream(Socket socket) : NetworkStream(socket, ownsSo
     /// <summary>The client's certificate, which is disposed with the connection.</summary>
     public X509Certificate2? Certificate { get; set; }
 
+    /// <summary>Watches the server's certificate, and is disposed with the connection.</summary>
+    public IDisposable? Watch { get; set; }
+
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         IsTls is null ? ReadFirstAsync(buffer, cancellationToken) : base.ReadAsync(buffer, cancellationToken);
 
@@ -22,6 +25,7 @@ internal sealed class SocketStream(Socket socket) : NetworkStream(socket, ownsSo
         if (disposing)
         {
             Certificate?.Dispose();
+            Watch?.Dispose();
         }
     }
 
