@@ -103,5 +103,11 @@ internal static class ClusterCatalogue
             "A discovery key is ignored.",
             "Another program has written it below the prefix.",
             "Delete the key, or choose another akka.discovery.etcd.prefix."),
+        new(
+            "AO-CLU-0241",
+            "The port for direct calls is closed.",
+            "It is opened again when the cluster secret changes, and another socket has taken it meanwhile. Calls are "
+                + "stored until it is free.",
+            "Restart this process, or stop the program that has the port."),
     ];
 }

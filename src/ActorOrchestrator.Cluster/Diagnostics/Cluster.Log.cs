@@ -56,4 +56,9 @@ internal static partial class ClusterLog
 
     [LoggerMessage(240, LogLevel.Warning, "AO-CLU-0240 Ignoring {Key}: it does not name a host and a port.")]
     public static partial void ForeignKey(this ILogger log, string key);
+
+    [LoggerMessage(
+        241, LogLevel.Warning,
+        "AO-CLU-0241 Cannot open {Address} again after a change of the cluster secret; retrying. Calls are stored.")]
+    public static partial void CallPortClosed(this ILogger log, string address, Exception failure);
 }

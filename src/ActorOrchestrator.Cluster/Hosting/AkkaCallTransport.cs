@@ -1,65 +1,38 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
+using ActorOrchestrator.Cluster.Diagnostics;
 using ActorOrchestrator.Entities.Calls;
 using ActorOrchestrator.Hosting;
-using Akka.Actor;
-using Akka.Actor.Setup;
-using Akka.Configuration;
-using Akka.Remote;
-using Akka.Remote.Transport.DotNetty;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Cluster.Hosting;
 
-/// <summary>Carries frames of direct calls over Akka.Remote, in an actor system that has no other actor.</summary>
+/// <summary>Carries frames of direct calls over Akka.Remote, and follows the cluster secret.</summary>
+/// <remarks>Akka checks a certificate only in the handshake, keeps a connection for as long as both processes run, and
+/// cannot change its own certificate. So each change of the secret restarts the <see cref="CallSystem"/>, at the
+/// address that the other processes have read. Frames are lost meanwhile, and their calls are stored.</remarks>
 internal sealed class AkkaCallTransport : ICallTransport
 {
-    private const string SystemName = "ao-calls";
+    private readonly ClusterSecret _secret;
+    private readonly Func<CallSystem> _startAgain;
+    private readonly ILogger _log;
+    private readonly PeriodicTimer _polls;
+    private readonly Task _following;
+    private volatile CallSystem? _system;
 
-    // A caller reports an owner that does not answer, with the cause. Akka would log each attempt to connect.
-    private static readonly Config Defaults = ConfigurationFactory.ParseString($$"""
-        akka {
-          loglevel = off
-          stdout-loglevel = off
-          log-dead-letters = off
-          actor.provider = remote
-          actor.serialization-settings.allow-unregistered-types = false
-          coordinated-shutdown {
-            run-by-clr-shutdown-hook = off
-            run-by-actor-system-terminate = off
-            # Otherwise one failed TLS handshake with an owner would end all direct calls of this process.
-            terminate-actor-system = off
-          }
-          remote {
-            untrusted-mode = on
-            retry-gate-closed-for = 1s
-            flush-wait-on-shutdown = 100ms
-            dot-netty.tcp {
-              enable-ssl = on
-              # On Linux, this would let a second process share the port.
-              tcp-reuse-addr = off
-              batching.enabled = off
-              maximum-frame-size = {{(2 * CallFrame.FullBytes) + 4_096}}b
-            }
-          }
-        }
-        """);
-
-    private readonly ExtendedActorSystem _system;
-    private volatile AssociationErrorEvent? _lastFailure;
-
-    private AkkaCallTransport(ExtendedActorSystem system, Action<byte[]> onFrame)
+    private AkkaCallTransport(
+        CallSystem first, Func<CallSystem> startAgain, ClusterSecret secret, TimeProvider time, ILogger log)
     {
-        _system = system;
-
-        // A later process may get the same port, and must not take the replies that were meant for this one.
-        IActorRef receiver =
-            system.ActorOf(ReceiverActor.Props(onFrame, OnFailure), RandomNumberGenerator.GetHexString(16));
-        system.EventStream.Subscribe(receiver, typeof(AssociationErrorEvent));
-        Address = receiver.Path.ToStringWithAddress(system.Provider.DefaultAddress);
+        _system = first;
+        _startAgain = startAgain;
+        _secret = secret;
+        _log = log;
+        Address = first.Address;
+        _polls = new PeriodicTimer(ClusterSecret.PollInterval, time);
+        _following = FollowSecretAsync();
     }
 
     public string Address { get; }
@@ -67,94 +40,76 @@ internal sealed class AkkaCallTransport : ICallTransport
     /// <param name="host">Null for the default.</param>
     /// <exception cref="InvalidOperationException">The port is taken, or the host is beyond loopback and there is no
     /// shared secret.</exception>
-    public static AkkaCallTransport Start(IServiceProvider? services, string? host, int port, Action<byte[]> onFrame)
+    public static AkkaCallTransport Start(
+        IServiceProvider? services, TimeProvider time, string? host, int port, Action<byte[]> onFrame)
     {
         ClusterSecret secret = HostSecrets.ClusterSecretOf(services);
-        host ??= $"{(secret.IsShared ? FindOwnAddress() : IPAddress.Loopback)}";
-        IPAddress listen = ListenAddressOf(host);
-        if (!IPAddress.IsLoopback(listen) && !secret.IsShared)
+        var address = CallAddress.Choose(host, secret.IsShared, [.. OwnAddresses()]);
+        if (!IPAddress.IsLoopback(address.Listen) && !secret.IsShared)
         {
             throw new InvalidOperationException(
-                $"AO-CFG-0001  Direct calls at {host} need the cluster secret of all machines. "
+                $"AO-CFG-0001  Direct calls at {address.Host} need the cluster secret of all machines. "
                     + ClusterSecret.HowToShare);
         }
 
-        Config endpoint = ConfigurationFactory.ParseString(FormattableString.Invariant($$"""
-            akka.remote.dot-netty.tcp { hostname = "{{listen}}", public-hostname = "{{host}}", port = {{port}} }
-            """));
-        var tls = new DotNettySslSetup(
-            secret.Read().Members.IssueServer([host]), suppressValidation: false, requireMutualAuthentication: true,
-            (certificate, _, _, _, _) => IsMember(secret, certificate));
-        ActorSystemSetup setup = BootstrapSetup.Create().WithConfig(endpoint.WithFallback(Defaults)).And(tls);
-        try
-        {
-            return new AkkaCallTransport((ExtendedActorSystem)ActorSystem.Create(SystemName, setup), onFrame);
-        }
-        catch (Exception failure) when (RootOf(failure) is SocketException cause)
-        {
-            throw new InvalidOperationException(
-                $"AO-CFG-0001  UseDirectCalls cannot listen on port {port} of {listen}: {cause.Message}.", failure);
-        }
+        // A later process may get the same port, and must not take the replies that were meant for this one.
+        string receiverName = RandomNumberGenerator.GetHexString(16);
+        var log = new EscapingLogger(
+            services?.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.Cluster") ?? NullLogger.Instance);
+        CallSystem first = StartAt(port);
+        int taken = first.Port;
+        return new AkkaCallTransport(first, () => StartAt(taken), secret, time, log);
+
+        CallSystem StartAt(int at) => CallSystem.Start(address, at, secret, receiverName, onFrame);
     }
 
-    public void Send(string address, byte[] frame) =>
-        _system.Provider.ResolveActorRef(address).Tell(frame, ActorRefs.NoSender);
+    public void Send(string address, byte[] frame) => _system?.Send(address, frame);
 
     public string? FailureOf(string address) =>
-        _lastFailure is { } failure && address.StartsWith($"{failure.RemoteAddress}/", StringComparison.Ordinal)
-            ? RootOf(failure.Cause).Message
-            : null;
+        _system is { } system ? system.FailureOf(address) : "the port of this process is closed";
 
-    public async ValueTask DisposeAsync() => await _system.Terminate().ConfigureAwait(false);
-
-    private static Exception RootOf(Exception failure) => failure.InnerException is { } inner ? RootOf(inner) : failure;
-
-    private static bool IsMember(ClusterSecret secret, X509Certificate2? certificate)
+    public async ValueTask DisposeAsync()
     {
-        try
+        _polls.Dispose();
+        await _following.ConfigureAwait(false);
+        await StopAsync().ConfigureAwait(false);
+    }
+
+    private static IEnumerable<OwnAddress> OwnAddresses() =>
+        from one in NetworkInterface.GetAllNetworkInterfaces()
+        where one.OperationalStatus is not OperationalStatus.Down
+        let properties = one.GetIPProperties()
+        from unicast in properties.UnicastAddresses
+        select new OwnAddress(unicast.Address, HasGateway: properties.GatewayAddresses.Count > 0);
+
+    private async Task FollowSecretAsync()
+    {
+        bool hasFailed = false;
+        while (await _polls.WaitForNextTickAsync().ConfigureAwait(false))
         {
-            return secret.Read().Members.RequireServer(certificate);
-        }
-        catch (AuthenticationException)
-        {
-            return false; // The handshake then fails, which the caller reports.
+            if (_system?.Ring == _secret.Read())
+            {
+                continue;
+            }
+
+            try
+            {
+                await StopAsync().ConfigureAwait(false);
+                _system = _startAgain();
+                hasFailed = false;
+            }
+            catch (Exception failure)
+            {
+                // Another socket may have taken the port meanwhile. Whatever the cause is, the next poll tries again.
+                if (!hasFailed)
+                {
+                    _log.CallPortClosed(Address, failure);
+                }
+
+                hasFailed = true;
+            }
         }
     }
 
-    private static IEnumerable<IPInterfaceProperties> Interfaces() => NetworkInterface.GetAllNetworkInterfaces()
-        .Where(one => one.OperationalStatus is not OperationalStatus.Down).Select(one => one.GetIPProperties());
-
-    // An interface with a gateway comes first, because a bridge for containers has none.
-    private static IPAddress FindOwnAddress() => Interfaces()
-        .OrderBy(one => one.GatewayAddresses.Count == 0)
-        .SelectMany(one => one.UnicastAddresses, (_, unicast) => unicast.Address)
-        .FirstOrDefault(one => one.AddressFamily is AddressFamily.InterNetwork && !IPAddress.IsLoopback(one))
-        ?? IPAddress.Loopback;
-
-    // A name, or an address that leads here through NAT, does not tell the interface.
-    private static IPAddress ListenAddressOf(string host)
-    {
-        if (!IPAddress.TryParse(host, out IPAddress? address))
-        {
-            return host.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? IPAddress.Loopback : IPAddress.Any;
-        }
-
-        bool isOwn = IPAddress.IsLoopback(address)
-            || Interfaces().SelectMany(one => one.UnicastAddresses).Any(unicast => unicast.Address.Equals(address));
-        return isOwn ? address : IPAddress.Any;
-    }
-
-    private void OnFailure(AssociationErrorEvent failure) => _lastFailure = failure;
-
-    private sealed class ReceiverActor : ReceiveActor
-    {
-        public ReceiverActor(Action<byte[]> onFrame, Action<AssociationErrorEvent> onFailure)
-        {
-            Receive(onFrame);
-            Receive(onFailure);
-        }
-
-        public static Props Props(Action<byte[]> onFrame, Action<AssociationErrorEvent> onFailure) =>
-            Akka.Actor.Props.Create(() => new ReceiverActor(onFrame, onFailure));
-    }
+    private ValueTask StopAsync() => Interlocked.Exchange(ref _system, null)?.DisposeAsync() ?? default;
 }

@@ -12,7 +12,8 @@ public static class DirectCallExtensions
     /// of its own, so the application's Akka.Remote and Akka.Cluster keep their settings.</remarks>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="host">The name or address by which the other processes reach this one. The default is this
-    /// machine's IPv4 address if <c>AO_SECRET_KEY_FILE</c> is set, and otherwise loopback.</param>
+    /// machine's address if <c>AO_SECRET_KEY_FILE</c> is set, and otherwise loopback. IPv4 is preferred, and link-local
+    /// addresses are skipped.</param>
     /// <param name="port">The default is 0, for a free one.</param>
     /// <exception cref="ArgumentException">The host or the port is invalid.</exception>
     public static OrchestratorOptions UseDirectCalls(
@@ -29,7 +30,8 @@ public static class DirectCallExtensions
                 $"\"{host}\" is no name or address by which other processes can reach this one.", nameof(host));
         }
 
-        options.CallTransport = (setting, onFrame) => AkkaCallTransport.Start(setting.Services, host, port, onFrame);
+        options.CallTransport = (setting, onFrame) =>
+            AkkaCallTransport.Start(setting.Services, setting.Time, host, port, onFrame);
         return options;
     }
 }

@@ -5,8 +5,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Threading.Channels;
 using ActorOrchestrator.Cluster.Hosting;
 using ActorOrchestrator.Entities.Calls;
+using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Remote.Hosting;
+using Akka.Remote.Transport.DotNetty;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Cluster.Tests.Hosting;
@@ -117,6 +119,59 @@ public sealed class DirectCallTests : Scene, IDisposable
     }
 
     [Fact]
+    public async Task A_removed_secret_ends_its_connections_and_the_others_continue_at_the_same_address()
+    {
+        using SecretFile ofOwner = new("12"), leaked = new("12"), replaced = new("2");
+        await using AkkaCallTransport owner = Start(ClusterSecret.Find(ofOwner.Path));
+        await using AkkaCallTransport old = Start(ClusterSecret.Find(leaked.Path));
+        await using AkkaCallTransport current = Start(ClusterSecret.Find(replaced.Path));
+        old.Send(owner.Address, [1]);
+        Assert.Equal([1], await NextFrameAsync());
+
+        ofOwner.Write("2");
+
+        // This caller trusts only the new secret, so the owner must have a new certificate.
+        await RealTime.UntilAsync(() =>
+        {
+            current.Send(owner.Address, [2]);
+            return _frames.Reader.TryRead(out _);
+        });
+        await RealTime.UntilAsync(() =>
+        {
+            old.Send(owner.Address, [1]);
+            return old.FailureOf(owner.Address) is not null;
+        });
+        current.Send(owner.Address, [3]);
+        for (byte[] frame = []; frame is not [3];)
+        {
+            frame = await NextFrameAsync();
+            Assert.NotEqual([1], frame);
+        }
+    }
+
+    [Fact]
+    public async Task The_port_creates_no_object_of_a_type_that_a_message_names()
+    {
+        await using AkkaCallTransport owner = Start("ours");
+        using X509Certificate2 certificate = SecretOf("ours").Read().Members.IssueServer([]);
+        using var sender = (ExtendedActorSystem)ActorSystem.Create("plain", BootstrapSetup.Create()
+            .WithConfig("""
+                akka { loglevel = off, stdout-loglevel = off, actor.provider = remote }
+                akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0, enable-ssl = on }
+                """)
+            .And(new DotNettySslSetup(certificate, suppressValidation: true, requireMutualAuthentication: true)));
+        var message = new Traced { Path = Path.Combine(_folder.FullName, "trace") };
+        File.Delete(message.Path);
+
+        IActorRef port = sender.Provider.ResolveActorRef(owner.Address);
+        port.Tell(message, ActorRefs.NoSender);
+        port.Tell(new byte[] { 1 }, ActorRefs.NoSender);
+
+        Assert.Equal([1], await NextFrameAsync());
+        Assert.False(File.Exists(message.Path));
+    }
+
+    [Fact]
     public void An_address_beyond_loopback_needs_a_shared_secret()
     {
         using ServiceProvider services = new ServiceCollection()
@@ -124,7 +179,7 @@ public sealed class DirectCallTests : Scene, IDisposable
             .BuildServiceProvider();
 
         InvalidOperationException refusal = Assert.Throws<InvalidOperationException>(
-            () => AkkaCallTransport.Start(services, "shop.invalid", port: 0, _ => { }));
+            () => AkkaCallTransport.Start(services, RealTime.Clock, "shop.invalid", port: 0, _ => { }));
 
         Assert.Contains("ao secret create", refusal.Message, StringComparison.Ordinal);
     }
@@ -158,10 +213,19 @@ public sealed class DirectCallTests : Scene, IDisposable
         return ClusterSecret.Find(path);
     }
 
-    private AkkaCallTransport Start(string secret, int port = 0)
+    private AkkaCallTransport Start(string secret, int port = 0) => Start(SecretOf(secret), port);
+
+    private AkkaCallTransport Start(ClusterSecret secret, int port = 0)
     {
-        using ServiceProvider services = new ServiceCollection().AddSingleton(SecretOf(secret)).BuildServiceProvider();
-        return AkkaCallTransport.Start(services, "127.0.0.1", port, frame => _frames.Writer.TryWrite(frame));
+        using ServiceProvider services = new ServiceCollection().AddSingleton(secret).BuildServiceProvider();
+        return AkkaCallTransport.Start(
+            services, RealTime.Clock, "127.0.0.1", port, frame => _frames.Writer.TryWrite(frame));
+    }
+
+    /// <summary>Leaves a file behind when a deserializer sets its property.</summary>
+    private sealed class Traced
+    {
+        public string? Path { get; set => File.WriteAllText(field = value!, ""); }
     }
 
     private sealed record Count;
