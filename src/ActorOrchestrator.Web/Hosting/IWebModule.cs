@@ -30,7 +30,7 @@ internal interface IWebModule
     /// <summary>Fills in its counts, by which the page decides what its menu offers.</summary>
     ClusterInfo AddCounts(ClusterInfo cluster, Look look);
 
-    /// <summary>Parts of the names of JSON properties that are secrets in this key, besides the usual ones.</summary>
+    /// <summary>Words in the names of JSON properties that are secrets in this key, besides the usual ones.</summary>
     ImmutableArray<string> SecretWordsOf(ByteString key);
 
     /// <summary>Null if the code is not one of the module's product.</summary>

@@ -33,6 +33,32 @@ public sealed class KeyValuesTests
         Assert.Equal((masked ?? value, masked is not null), (shown.Value, shown.IsMasked));
     }
 
+    [Theory]
+    [InlineData("v2 ")]
+    [InlineData("\n+")]
+    [InlineData("{\"release\":{\"id\":\"1\"}}\n+v12 ")]
+    [InlineData("\u0001{\u0002{\"\u0003")]
+    public void Every_page_masks_JSON_behind_any_prefix(string prefix)
+    {
+        string stored = prefix + """{"apiToken":"live"}""";
+        string masked = prefix + """{"apiToken":"********"}""";
+
+        Assert.Equal((masked, masked), (Of("/a", stored).Value, KeyValues.OfJob(stored).Text));
+    }
+
+    [Theory]
+    [InlineData("""{"body":"eyJ0b2tlbiI6ImxpdmUifQ==","n":"AAAA"}""", """{"body":"********","n":"AAAA"}""")]
+    [InlineData("""{"body":"{\"token\":\"live\"}","n":"{\"a\":1}"}""", """{"body":"********","n":"{\"a\":1}"}""")]
+    [InlineData("""{"\ud800":"\ud800","token":"live"}""", """{"\ud800":"\ud800","token":"********"}""")]
+    public void A_secret_is_masked_inside_an_encoded_string_and_behind_a_broken_one(string value, string masked) =>
+        Assert.Equal(masked, Of("/a", value).Value);
+
+    [Theory]
+    [InlineData("secretary SECRETARY companySecretary tokenizer tokenSymbol token_type", false)]
+    [InlineData("ApiToken apitoken API_KEY APIKey secretKey secretkey passwordHash AwsSecretAccessKey token2", true)]
+    public void A_name_is_that_of_a_secret_by_its_whole_words(string names, bool isMasked) =>
+        Assert.All(names.Split(' '), name => Assert.Equal(isMasked, Of("/a", $$"""{"{{name}}":"x"}""").IsMasked));
+
     [Fact]
     public void A_large_value_is_masked_before_it_is_cut_and_is_not_cut_inside_a_letter()
     {
