@@ -30,9 +30,10 @@ internal static class Errors
         new(
             "AO-API-9502",
             "The request needs the cluster's token.",
-            "It has no token, or one of another cluster secret, and the host has no authorization for this route.",
+            "It has no token, or one of another cluster secret. A login of the application does not replace the token.",
             "Send the header `Authorization: Bearer TOKEN` with the output of `ao member token`, which needs the "
-                + "server's secret. In an application, you can add .RequireAuthorization() instead."),
+                + "server's secret. In an application, you can instead add .RequireAuthorization(\"operators\") to "
+                + "the dashboard itself, with a policy that requires more than a login, such as a role."),
         new(
             "AO-API-9503",
             "Resource not found.",

@@ -28,8 +28,9 @@ public static class DashboardExtensions
     /// <summary>Maps the page, the API below <c>api/v1</c>, and its description at <c>openapi/v1.json</c>.</summary>
     /// <param name="endpoints">The application, or a group of it.</param>
     /// <param name="path">Where the page is, such as <c>/ao</c>.</param>
-    /// <returns>All its routes. Call <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on it; until then, and unless
-    /// the host has a fallback policy, callers need the cluster's token, except local ones in Development.</returns>
+    /// <returns>All its routes. Callers need the cluster's token, except local ones in Development. To replace the
+    /// token, call <c>RequireAuthorization</c> on it with a policy that requires more than a login, such as a role.
+    /// <c>AllowAnonymous</c> on it serves everyone.</returns>
     /// <exception cref="InvalidOperationException"><see cref="AddActorOrchestratorDashboard"/> was not called.
     /// </exception>
     /// <exception cref="OptionsValidationException">AO-API-9500: options are invalid; it lists all of them.</exception>

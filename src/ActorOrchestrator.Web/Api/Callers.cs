@@ -1,14 +1,13 @@
 using System.Net;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
-/// <summary>Who may read: whom the host has authorized, or else who shows the cluster's token.</summary>
+/// <summary>Who may read: who shows the cluster's token, or meets the dashboard's <see cref="OwnPolicy"/>.
+/// </summary>
 /// <remarks>An address is no identity, since a proxy or another user calls from loopback too. Only in Development is it
 /// taken for one.</remarks>
 /// <param name="secret">The token is derived from it.</param>
@@ -25,37 +24,31 @@ internal sealed class Callers(ClusterSecret secret)
 
     public static Callers Of(HttpContext http) => http.RequestServices.GetRequiredService<Callers>();
 
-    public static ValueTask<object?> RefuseStrangersAsync(
+    public static async ValueTask<object?> RefuseStrangersAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         HttpContext http = context.HttpContext;
-        if (http.GetEndpoint()?.Metadata.GetMetadata<PageRoutes.HasNoData>() is not null || Of(http).Knows(http))
+        bool hasNoData = http.GetEndpoint()?.Metadata.GetMetadata<PageRoutes.HasNoData>() is not null;
+        if (hasNoData || await Of(http).KnowsAsync(http))
         {
-            return next(context);
+            return await next(context);
         }
 
         http.Response.Headers.WWWAuthenticate = Scheme;
-        return new(Answers.Problem(RefusalCode, status: StatusCodes.Status401Unauthorized));
+        return Answers.Problem(RefusalCode, status: StatusCodes.Status401Unauthorized);
     }
 
     /// <summary>Whether the caller of a request may read.</summary>
-    public bool Knows(HttpContext http) => IsDecidedByHost(http) || HasToken(http.Request) || IsDeveloper(http);
+    public async Task<bool> KnowsAsync(HttpContext http) =>
+        await OwnPolicy.AdmitsAsync(http) || HasToken(http.Request) || IsDeveloper(http);
 
     /// <summary>Whether a request that was let in may continue: its token has not been replaced, and the host's
     /// sign-in has not expired.</summary>
-    public bool StillKnows(HttpContext http, DateTimeOffset now)
+    public async Task<bool> StillKnowsAsync(HttpContext http, DateTimeOffset now)
     {
         AuthenticateResult? signIn = http.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult;
         bool hasExpired = signIn?.Properties?.ExpiresUtc <= now;
-        return !hasExpired && Knows(http);
-    }
-
-    // The host's middleware has then refused everyone whom its policy does not allow.
-    private static bool IsDecidedByHost(HttpContext http)
-    {
-        EndpointMetadataCollection said = http.GetEndpoint()?.Metadata ?? EndpointMetadataCollection.Empty;
-        return said.Any(one => one is IAuthorizeData or IAllowAnonymous or AuthorizationPolicy)
-            || http.RequestServices.GetService<IOptions<AuthorizationOptions>>()?.Value.FallbackPolicy is not null;
+        return !hasExpired && await KnowsAsync(http);
     }
 
     // A public name can be pointed at 127.0.0.1, and its page would then be of the same origin (DNS rebinding).

@@ -39,17 +39,28 @@ internal static class HealthRoutes
     {
         var options = new HealthCheckOptions { Predicate = check => tag is null || check.Tags.Contains(tag) };
         Func<HttpContext, HealthReport, Task> writeWord = options.ResponseWriter;
-        options.ResponseWriter = (http, report) =>
-            IsJson(http.Request) ? WriteJsonAsync(http, HealthOf(http, report))
-            : http.Request.Query.ContainsKey("verbose") ? WriteTableAsync(http, HealthOf(http, report), tableOf)
-            : writeWord(http, report);
+        options.ResponseWriter = async (http, report) =>
+        {
+            if (IsJson(http.Request))
+            {
+                await WriteJsonAsync(http, await HealthOfAsync(http, report));
+            }
+            else if (http.Request.Query.ContainsKey("verbose"))
+            {
+                await WriteTableAsync(http, await HealthOfAsync(http, report), tableOf);
+            }
+            else
+            {
+                await writeWord(http, report);
+            }
+        };
         app.MapHealthChecks(path, options).WithMetadata(new PageRoutes.HasNoData());
     }
 
-    private static NodeHealth HealthOf(HttpContext http, HealthReport report)
+    private static async Task<NodeHealth> HealthOfAsync(HttpContext http, HealthReport report)
     {
         var health = NodeHealth.Of(report);
-        return Callers.Of(http).Knows(http)
+        return await Callers.Of(http).KnowsAsync(http)
             ? health
             : health with { Checks = [.. health.Checks.Select(check => check with { Reason = null })] };
     }

@@ -68,6 +68,7 @@ internal sealed record WebRegistration(string Package)
         string prefix = $"/{path.Trim('/')}".TrimEnd('/');
         services.GetRequiredService<MemberClient>().Path = options.MemberPath?.TrimEnd('/') ?? prefix;
         RouteGroupBuilder all = endpoints.MapGroup(prefix);
+        OwnPolicy.MarkStart(all);
         DashboardApi.Map(all, options);
 
         // At the root, the paths of health checks belong to the host.

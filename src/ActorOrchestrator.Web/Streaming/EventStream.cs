@@ -58,7 +58,7 @@ internal sealed class EventStream(EventLog log, long after, Action? pulse = null
         http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
 
         // Checked before every write. A caller that connects again is then asked to sign in.
-        while (Api.Callers.Of(http).StillKnows(http, time.GetUtcNow()))
+        while (await Api.Callers.Of(http).StillKnowsAsync(http, time.GetUtcNow()))
         {
             (ImmutableArray<NodeEvent> events, Task more) = log.After(last);
             if (last > 0 && events is [{ Id: var first }, ..] && first != last + 1)

@@ -78,7 +78,8 @@ public sealed class AccessTests : IAsyncLifetime
     public async Task The_policies_of_the_host_decide_who_looks_and_who_changes()
     {
         await using App app = await StartAsync(
-            o => (o.AllowCommands, o.CommandPolicy) = (true, "operators"), routes => routes.RequireAuthorization());
+            o => (o.AllowCommands, o.CommandPolicy) = (true, "operators"),
+            routes => routes.RequireAuthorization("staff"));
         (string, string) reader = ("User", "reader"), operatorUser = ("User", "operator");
 
         string[] script = Dashboard.Api.PageRoutes.Absence is null ? ["/ao/app.js"] : []; // Only Node.js builds it.
@@ -119,6 +120,7 @@ public sealed class AccessTests : IAsyncLifetime
                             return Task.CompletedTask;
                         });
                 builder.Services.AddAuthorizationBuilder()
+                    .AddPolicy("staff", policy => policy.RequireClaim(ClaimTypes.Name, "reader", "operator"))
                     .AddPolicy("operators", policy => policy.RequireUserName("operator"));
             },
             (web, routes) =>

@@ -60,7 +60,7 @@ public sealed class SignInTests(Browser browser) : IClassFixture<Browser>
         },
         (app, routes) =>
         {
-            routes.RequireAuthorization();
+            routes.RequireAuthorization(policy => policy.RequireClaim(ClaimTypes.Name, "ann", "bob"));
             app.MapGet("/ao/login", () => "Please sign in.");
             app.MapGet("/ao/login/{name}", async (string name, HttpContext http) =>
             {
