@@ -143,7 +143,7 @@ internal class JobsOfKind<TValue>(
 
         async Task<bool> PackAndStoreAsync()
         {
-            Envelope packed = setting.Envelopes.Pack(JobAddress.Of(Own.Kind, jobId), message);
+            Envelope packed = setting.Envelopes.Encode(JobAddress.Of(Own.Kind, jobId), message);
             if (!setting.DeclaredJobsStored.Task.IsCompleted
                 && Own.Options.Declared.TryGetValue(jobId, out object? value))
             {

@@ -49,6 +49,16 @@ public sealed class EntityLimitTests
     }
 
     [Fact]
+    public async Task A_very_large_command_is_refused_with_the_limit_of_commands()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+
+        JobException refusal = Assert.Throws<JobException>(() => test.Call("a", new string('x', 300_000)));
+
+        Assert.Contains("up to 65536", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Handlers_cannot_flood_one_entity_and_their_refused_turns_change_nothing()
     {
         await using EntityCluster test = await EntityCluster.StartAsync(o => o.InboxLimit = 3);

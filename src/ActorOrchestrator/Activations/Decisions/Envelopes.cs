@@ -35,6 +35,19 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
     /// <exception cref="JobException">It cannot travel.</exception>
     public Envelope Pack(JobAddress to, object message)
     {
+        Envelope packed = Encode(to, message);
+        return packed.Body.Length <= Limits.InputBytes
+            ? packed
+            : throw new JobException(
+                "AO-JOB-0302",
+                $"{TypeNames.Of(message.GetType())} has {packed.Body.Length} bytes. Allowed: up to "
+                    + $"{Limits.InputBytes}.");
+    }
+
+    /// <summary>Packs without checking the size. What is stored has a lower limit, which its writer checks.</summary>
+    /// <exception cref="JobException">It cannot be encoded.</exception>
+    public Envelope Encode(JobAddress to, object message)
+    {
         if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
         {
             string name = TypeNames.Of(message.GetType());
@@ -42,7 +55,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
                 "AO-JOB-0320", $"{name} is not registered. Call o.AddMessage<{name}>() in every process.");
         }
 
-        return Pack(to, message, to == JobAddress.None ? codec.ForReplies : codec);
+        return Encode(to, message, to == JobAddress.None ? codec.ForReplies : codec);
     }
 
     /// <summary>Packs a command for a job or an entity. An entity's handlers name their types, so those need no
@@ -52,13 +65,13 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
     {
         if (kind.SharedInbox is not { } shared)
         {
-            return Pack(JobAddress.Of(kind.Name, id), command);
+            return Encode(JobAddress.Of(kind.Name, id), command);
         }
 
         JobAddress.RequireName(id, "id of an entity");
         return kind.FindMisfit?.Invoke(command.GetType()) is { } misfit
             ? throw new JobException("AO-JOB-0320", misfit)
-            : Pack(shared, command, CodecOf(command.GetType())) with { Entity = id };
+            : Encode(shared, command, CodecOf(command.GetType())) with { Entity = id };
     }
 
     /// <summary>The registered codec, or else the default.</summary>
@@ -70,7 +83,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
         _byType.Keys.FirstOrDefault(type => fullName.Equals(type.FullName, StringComparison.Ordinal))
         ?? _byName.GetValueOrDefault(name)?.Type;
 
-    public static Envelope Pack(JobAddress to, object message, InputCodec codec)
+    public static Envelope Encode(JobAddress to, object message, InputCodec codec)
     {
         var body = new ArrayBufferWriter<byte>();
         try
@@ -79,15 +92,11 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs, Dictionary<Typ
         }
         catch (Exception fault)
         {
-            throw new JobException("AO-JOB-0320", $"{Name()} cannot be encoded: {fault.Message}", cause: fault);
+            string name = TypeNames.Of(message.GetType());
+            throw new JobException("AO-JOB-0320", $"{name} cannot be encoded: {fault.Message}", cause: fault);
         }
 
-        return body.WrittenCount <= Limits.InputBytes
-            ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0) { KeepsOrder = codec.KeepsOrder }
-            : throw new JobException(
-                "AO-JOB-0302", $"{Name()} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
-
-        string Name() => TypeNames.Of(message.GetType());
+        return new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0) { KeepsOrder = codec.KeepsOrder };
     }
 
     /// <summary>Packs a reply. One that is a failure, or cannot travel, becomes its text.</summary>

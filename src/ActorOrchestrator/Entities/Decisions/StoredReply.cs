@@ -57,7 +57,7 @@ internal static class StoredReply
         }
 
         Type type = typeof(T) == typeof(object) ? reply.GetType() : typeof(T);
-        byte[] body = Envelopes.Pack(JobAddress.None, reply, codecs.CodecOf(type).ForReplies).Body;
+        byte[] body = Envelopes.Encode(JobAddress.None, reply, codecs.CodecOf(type).ForReplies).Body;
         if (body.Length > MessageEncoder.MaxBytes)
         {
             throw new JobException(

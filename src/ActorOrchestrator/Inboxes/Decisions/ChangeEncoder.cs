@@ -70,7 +70,7 @@ internal static class ChangeEncoder
             }
             else
             {
-                messages.Add(encoder.Reminder(envelopes.Pack(path, message), name, dueAt, now));
+                messages.Add(encoder.Reminder(envelopes.Encode(path, message), name, dueAt, now));
             }
         }
 
