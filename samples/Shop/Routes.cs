@@ -47,11 +47,7 @@ internal static class Routes
             .Where(row => row.Name != null && row.Name.Contains(name ?? ""))
             .OrderByDescending(row => row.Revision).Take(100).ToListAsync());
 
-        // The next step of an unfinished order would create it again.
-        admin.MapDelete("/orders/{id}", async (string id, IEntities<Order> orders) =>
-            await orders[id].GetStateAsync() is { Step: OrderStep.Reserving or OrderStep.Paying }
-                ? Results.Conflict("The order is not finished.")
-                : Results.Ok(await orders[id].EraseAsync()));
+        admin.MapDelete("/orders/{id}", (string id, IEntities<Order> orders) => orders[id].EraseAsync());
 
         // A real shop saves the voucher in the transaction that has caused it, such as a return.
         admin.MapPost("/vouchers", async (Voucher voucher, ShopDb db) =>

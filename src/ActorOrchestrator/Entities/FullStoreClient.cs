@@ -61,7 +61,8 @@ internal sealed class FullStoreClient(InboxClient inboxes, EntityStoreClient sto
                 from entry in page.Kvs
                 where store.EntryOf(entry).Header?.OnFailure is null
                 select Op.Txn(DeadLetterRepair.RemovalOf(store.Keys.Inbox, store.Keys.Address, entry));
-            var request = new TxnRequest { Success = { removals, DeleteClaim(partition ?? 0) } };
+            RequestOp tickets = Op.Delete(store.Keys.Tickets(entity));
+            var request = new TxnRequest { Success = { removals, tickets, DeleteClaim(partition ?? 0) } };
             await inboxes.Etcd.Kv.TxnAsync(request, default, cancel).ConfigureAwait(false);
         }
     }

@@ -15,19 +15,16 @@ internal sealed class TurnRunner(
     {
         entity.Phase = EntityPhase.Handling;
         entity.Turn = turn;
-        turn.BeganAt = context.Now;
-        Task<TurnResult> handling =
-            EntityOrders.NeedsCodec(turn.Entry) ? context.Spec.StoreState(turn) : InstanceOf(entity).HandleAsync(turn);
-        TimeSpan limit = context.Options.DeliveryTimeout ?? Timeout.InfiniteTimeSpan;
-        context.Then(
-            handling.WaitAsync(limit, context.Job.Time, default),
-            result => OnHandled(entity, turn, result),
-            fault => OnThrown(entity, turn, Explained(fault)));
-
-        // A TimeoutException may also be the handler's own.
-        Exception Explained(Exception fault) => fault is TimeoutException && fault != handling.Exception?.InnerException
-            ? new TimeoutException($"{turn.Entry.Header?.Type} has exceeded its DeliveryTimeout of {limit}.")
-            : fault;
+        if (turn.Entry.Header?.Ticket is { } ticket)
+        {
+            context.Then(
+                context.RetryAsync(() => context.Setting.Reads.GetAsync(context.Keys.Ticket(entity.Id, ticket))),
+                stored => OnTicketRead(entity, turn, wasErased: stored is null));
+        }
+        else
+        {
+            BeginHandler(entity, turn);
+        }
     }
 
     public void Fail(Entity entity, Turn turn, Exception fault)
@@ -54,6 +51,42 @@ internal sealed class TurnRunner(
 
         entity.Instance = null;
         entity.Turn = null;
+    }
+
+    private void OnTicketRead(Entity entity, Turn turn, bool wasErased)
+    {
+        if (entity.Turn != turn)
+        {
+            return;
+        }
+
+        if (wasErased)
+        {
+            entity.Turn = null;
+            entity.Phase = EntityPhase.Ready;
+            table.Finish(entity, planner.WithdrawForErasure(turn));
+        }
+        else
+        {
+            BeginHandler(entity, turn);
+        }
+    }
+
+    private void BeginHandler(Entity entity, Turn turn)
+    {
+        turn.BeganAt = context.Now;
+        Task<TurnResult> handling =
+            EntityOrders.NeedsCodec(turn.Entry) ? context.Spec.StoreState(turn) : InstanceOf(entity).HandleAsync(turn);
+        TimeSpan limit = context.Options.DeliveryTimeout ?? Timeout.InfiniteTimeSpan;
+        context.Then(
+            handling.WaitAsync(limit, context.Job.Time, default),
+            result => OnHandled(entity, turn, result),
+            fault => OnThrown(entity, turn, Explained(fault)));
+
+        // A TimeoutException may also be the handler's own.
+        Exception Explained(Exception fault) => fault is TimeoutException && fault != handling.Exception?.InnerException
+            ? new TimeoutException($"{turn.Entry.Header?.Type} has exceeded its DeliveryTimeout of {limit}.")
+            : fault;
     }
 
     private IEntityInstance InstanceOf(Entity entity)

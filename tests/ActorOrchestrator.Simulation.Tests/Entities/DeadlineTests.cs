@@ -93,6 +93,42 @@ public sealed class DeadlineTests
         Assert.Empty(test.Keys("entity/inbox/"));
     }
 
+    [Theory]
+    [InlineData("erased", "")]
+    [InlineData("erased and used again", "2 failed-2")]
+    [InlineData("deleted", "failed-1")]
+    public async Task A_sender_gets_its_notice_unless_it_was_erased_after_sending(string fate, string state)
+    {
+        await using EntityCluster test = await StartAsync();
+        test.OnAwait = (_, _) => throw new TimeoutException();
+        test.Call("sender", "1");
+
+        test.Run(client => fate is "deleted" ? client["sender"].DeleteAsync() : client["sender"].EraseAsync());
+        if (fate is "erased and used again")
+        {
+            test.Call("sender", "2");
+        }
+
+        await test.WaitAsync(61);
+
+        Assert.Equal(state, test.StateOf("sender"));
+        Assert.Empty(test.Keys("entity/inbox/").Concat(test.Keys("entity/ticket/")));
+    }
+
+    [Fact]
+    public async Task One_turn_can_send_twenty_commands_with_notices_whose_success_leaves_no_key()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAppend = (entity, text) => Assert.All(Enumerable.Range(0, 20), number => entity.Send(
+            EntityCluster.Kind, $"{number}", new AppendLater(text), deadline: null, onFailure: new Length()));
+
+        test.Call("sender", new string('x', 2_000), id: "id");
+        await test.WaitAsync(1);
+
+        Assert.Equal(21, test.Keys("entity/state/").Length);
+        Assert.Empty(test.Keys("entity/ticket/"));
+    }
+
     [Fact]
     public async Task A_full_backlog_does_not_refuse_the_notice()
     {

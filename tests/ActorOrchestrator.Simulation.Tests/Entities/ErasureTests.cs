@@ -113,6 +113,19 @@ public sealed class ErasureTests
     }
 
     [Fact]
+    public async Task An_erasure_writes_the_key_that_makes_the_server_compact_and_a_deletion_does_not()
+    {
+        await using EntityCluster test = await StartAsync(members: 1);
+        test.Run(client => client["ann"].DeleteAsync());
+        Assert.Empty(test.Keys("entity/erased/"));
+
+        test.Run(client => client["ann"].EraseAsync());
+
+        string mark = Assert.Single(test.Keys("entity/erased/")).Key.ToStringUtf8();
+        Assert.EndsWith("/jobs/entity/erased/logs/0", mark, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Without_a_host_the_caller_is_told_to_repeat_it()
     {
         await using EntityCluster test = await StartAsync(members: 1);

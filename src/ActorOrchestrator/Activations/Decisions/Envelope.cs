@@ -37,6 +37,15 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public FailureNotice? OnFailure { get; init; }
 
+    /// <summary>The key that the ticket of <see cref="OnFailure"/> names. It is put together with the command.
+    /// </summary>
+    [JsonIgnore]
+    public string? TicketKey { get; init; }
+
+    /// <inheritdoc cref="Inboxes.MessageHeader.Ticket"/>
+    [JsonIgnore]
+    public string? Ticket { get; init; }
+
     /// <summary>Whether it takes the place of a command that its commit removes, so that no limit may refuse it.
     /// </summary>
     [JsonIgnore]

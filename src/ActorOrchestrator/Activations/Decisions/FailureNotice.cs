@@ -7,4 +7,8 @@ internal sealed record FailureNotice(string Kind, string Entity, string Type, by
 {
     /// <summary>It travels in a header, which stays in memory while its command waits.</summary>
     public const int MaxBytes = 1024;
+
+    /// <summary>Names a key of the sender, which exists until the command has succeeded, the notice is handled, or the
+    /// sender is erased. Null if release 0.6.0 has written the command.</summary>
+    public string? Ticket { get; init; }
 }

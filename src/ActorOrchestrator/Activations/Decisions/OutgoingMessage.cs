@@ -26,6 +26,9 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <inheritdoc cref="Envelope.NeedsNoRoom"/>
     public bool NeedsNoRoom { get; init; }
 
+    /// <inheritdoc cref="Envelope.TicketKey"/>
+    public string? TicketKey { get; init; }
+
     /// <summary>Null unless it has an id, and its sender may be retried.</summary>
     public IdHold? Hold { get; init; }
 

@@ -63,6 +63,10 @@ internal sealed class EntityInboxKeys(string root) : InboxKeys(root, Folder)
     /// <summary>Exists while the entity has a state or a reminder.</summary>
     public string EntityRecord(string kind, string id) => $"{Entities}state/{kind}/{IdText.Escape(id)}";
 
+    /// <summary>Exists while the entity may get an <c>onFailure</c>. See <see cref="FailureNotice.Ticket"/>.</summary>
+    public string Ticket(string kind, string id, string ticket) =>
+        $"{Entities}ticket/{kind}/{IdText.Escape(id)}/{ticket}";
+
     /// <summary>Has the numbering of a projection's revisions.</summary>
     public string Projection(string name) => $"{Entities}projection/{name}";
 

@@ -57,6 +57,14 @@ internal sealed class EntityKeys(EntityInboxKeys inbox, string kind)
         ? new IdHold([Record(entity)]) { Member = [name, "id"], Text = entry.Id }
         : inbox.HoldOf(Address, entry);
 
+    public string Ticket(string entity, string ticket) => inbox.Ticket(kind, entity, ticket);
+
+    public KeyRange Tickets(string entity) => KeyRange.Prefix(Ticket(entity, ""));
+
+    /// <summary>Written with each erasure. The embedded etcd then compacts its history.</summary>
+    public string ErasureMark(int partition) =>
+        FormattableString.Invariant($"{inbox.Entities}erased/{kind}/{partition}");
+
     public string Record(string id) => Records + IdText.Escape(id);
 
     /// <summary>The reverse of <see cref="Record"/>.</summary>

@@ -19,13 +19,13 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
     private readonly Dictionary<string, ByteString?> _writes = new(StringComparer.Ordinal);
     private readonly Dictionary<long, List<HandledId>> _handled = [];
     private readonly List<IdWrites> _idWrites = [];
-    private int _idOperations;
+    private int _otherOperations;
     private int _commands;
     private long _bytes;
 
     public List<TurnChanges> Turns { get; } = [];
 
-    public bool IsEmpty => _writes.Count + _idOperations == 0;
+    public bool IsEmpty => _writes.Count + _otherOperations == 0;
 
     /// <summary>A failed command is put again, and an operator may remove it before a request is repeated.</summary>
     public bool AppliesOnce => Turns.Exists(turn => turn.Failed is not null);
@@ -42,7 +42,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
 
         IdWrites expiry = ids.Expire(now);
         _idWrites.Add(expiry);
-        _idOperations += expiry.Operations.Count;
+        _otherOperations += expiry.Operations.Count;
         _bytes += expiry.Operations.Sum(operation => operation.CalculateSize());
     }
 
@@ -56,7 +56,8 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
             idOperations = (_handled.ContainsKey(until) ? 0 : 1) + (IdPage.IsLong(reply) ? 1 : 0);
         }
 
-        if (isSeparate || !TryAdd(turn.Writes, turn.Commands, idOperations, turn.Handled?.Reply!.Length ?? 0))
+        int otherOperations = idOperations + (turn.ErasedKeys is null ? 0 : 1);
+        if (isSeparate || !TryAdd(turn.Writes, turn.Commands, otherOperations, turn.Handled?.Reply!.Length ?? 0))
         {
             return false;
         }
@@ -71,7 +72,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
         return true;
     }
 
-    public bool TryAdd(Dictionary<string, ByteString?> writes) => TryAdd(writes, [], idOperations: 0, idBytes: 0);
+    public bool TryAdd(Dictionary<string, ByteString?> writes) => TryAdd(writes, [], otherOperations: 0, idBytes: 0);
 
     /// <summary>Called once, after the last addition.</summary>
     public ImmutableArray<RequestOp> Complete()
@@ -86,6 +87,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
         [
             .. _writes.Select(write => OperationOf(write.Key, write.Value)),
             .. _idWrites.SelectMany(writes => writes.Operations),
+            .. Turns.Select(turn => turn.ErasedKeys).OfType<KeyRange>().Select(keys => Op.Delete(keys)),
         ];
     }
 
@@ -95,9 +97,9 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
         value is null ? Op.Delete(key) : Op.Put(ByteString.CopyFromUtf8(key), value);
 
     private bool TryAdd(
-        Dictionary<string, ByteString?> writes, IReadOnlyList<Envelope> commands, int idOperations, int idBytes)
+        Dictionary<string, ByteString?> writes, IReadOnlyList<Envelope> commands, int otherOperations, int idBytes)
     {
-        int operations = _writes.Count + _idOperations + idOperations;
+        int operations = _writes.Count + _otherOperations + otherOperations;
         long bytes = _bytes + idBytes + commands.Sum(command => command.Body.Length);
         foreach ((string key, ByteString? value) in writes)
         {
@@ -123,7 +125,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
             _writes[key] = value;
         }
 
-        _idOperations += idOperations;
+        _otherOperations += otherOperations;
         _commands = messages;
         _bytes = bytes;
         return true;

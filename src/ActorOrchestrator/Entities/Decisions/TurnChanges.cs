@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Entities.Ids;
+using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
@@ -16,6 +17,9 @@ internal sealed class TurnChanges(Turn turn)
 
     /// <summary>By key. Null deletes it.</summary>
     public Dictionary<string, ByteString?> Writes { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The keys that an erasure deletes without knowing their names.</summary>
+    public KeyRange? ErasedKeys { get; set; }
 
     public IReadOnlyList<Envelope> Commands { get; set; } = [];
 

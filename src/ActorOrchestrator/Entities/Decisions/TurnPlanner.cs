@@ -22,7 +22,17 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     /// <exception cref="JobException">The turn exceeds a limit.</exception>
     public TurnChanges Succeed(Turn turn)
     {
-        var changes = new TurnChanges(turn) { Commands = turn.Commands };
+        var changes = new TurnChanges(turn);
+        if (turn.Commands.Count > 0)
+        {
+            changes.Commands = [.. turn.Commands.Select((command, number) => WithTicket(turn, command, number))];
+        }
+
+        if (turn.Entry.Header!.OnFailure is { Ticket: { } unused } notice)
+        {
+            changes.Writes[keys.Inbox.Ticket(notice.Kind, notice.Entity, unused)] = null;
+        }
+
         ImmutableSortedDictionary<string, ReminderPointer> reminders = turn.Before.Reminders;
         if (turn.Entry.Header!.Reminder is { } delivered)
         {
@@ -56,10 +66,13 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         EntityRecord record = turn.Before;
         switch (turn.Entry.Header!.Type)
         {
-            case EntityOrders.Delete or EntityOrders.Erase:
-                turn.Delete();
-                turn.Reply = StoredReply.OfOrder(record.State is not null || !record.Reminders.IsEmpty);
-                return Succeed(turn);
+            case EntityOrders.Delete:
+                return Delete(turn);
+            case EntityOrders.Erase:
+                TurnChanges erasure = Delete(turn);
+                erasure.ErasedKeys = keys.Tickets(turn.Entity);
+                erasure.Writes[keys.ErasureMark(partition)] = ByteString.Empty;
+                return erasure;
             case EntityOrders.CancelReminder:
                 string wanted = EntityOrders.ArgumentOf(turn.Entry);
                 foreach ((string name, ReminderPointer reminder) in record.Reminders)
@@ -113,7 +126,12 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     public TurnChanges WithdrawForErasure(Turn turn)
     {
         const string Reason = "Its entity was erased.";
-        return GiveUp(turn, Reason, FailureOf(turn.Entry, new JobException("AO-JOB-0326", Reason), isRefusal: true));
+        TurnChanges changes =
+            GiveUp(turn, Reason, FailureOf(turn.Entry, new JobException("AO-JOB-0326", Reason), isRefusal: true));
+
+        // A notice arrives long after the erasure, and its body must leave the history too.
+        changes.Writes[keys.ErasureMark(partition)] = ByteString.Empty;
+        return changes;
     }
 
     /// <summary>Holds a command that crashes processes, and so its entity, until an operator retries or discards it.
@@ -211,6 +229,27 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         }
     }
 
+    private TurnChanges Delete(Turn turn)
+    {
+        turn.Delete();
+        turn.Reply = StoredReply.OfOrder(turn.Before.State is not null || !turn.Before.Reminders.IsEmpty);
+        return Succeed(turn);
+    }
+
+    // The sender may be erased while its command waits, and the notice would then create it again. A missing state
+    // does not show that: a sender that was deleted, or never had a state, must still get its notice.
+    private Envelope WithTicket(Turn turn, Envelope command, int number)
+    {
+        if (command is not { OnFailure: { } notice, Entity: not null })
+        {
+            return command;
+        }
+
+        string ticket = FormattableString.Invariant($"{turn.Entry.Stamp}-{number}");
+        string key = keys.Ticket(turn.Entity, ticket);
+        return command with { OnFailure = notice with { Ticket = ticket }, TicketKey = key };
+    }
+
     private TurnChanges GiveUp(Turn turn, string reason, ByteString failure)
     {
         var changes = new TurnChanges(turn) { GivenUp = reason, IsFailedCall = turn.Entry.Header!.Callers is not null };
@@ -226,6 +265,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
             var told = new Envelope(EntityInboxKeys.AddressOf(notice.Kind), notice.Type, notice.Body, Ask: 0)
             {
                 Entity = notice.Entity,
+                Ticket = notice.Ticket,
                 IsExempt = true,
                 NeedsNoRoom = true,
                 Trace = header.Trace,
@@ -301,6 +341,11 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private void RemoveAndReply(Dictionary<string, ByteString?> writes, StoredMessage entry, ByteString reply)
     {
         Remove(writes, entry.Name);
+        if (entry.Header is { Ticket: { } ticket, Entity: { } entity })
+        {
+            writes[keys.Ticket(entity, ticket)] = null;
+        }
+
         if (entry.Header!.Callers is not null)
         {
             writes[keys.Inbox.Reply(entry.Stamp)] = reply;

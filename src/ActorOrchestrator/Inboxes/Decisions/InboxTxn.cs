@@ -77,6 +77,11 @@ internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
         {
             request.Success.Add(Op.Put(marker, ""));
         }
+
+        if (message.TicketKey is { } ticket)
+        {
+            request.Success.Add(Op.Put(ticket, ""));
+        }
     }
 
     public void Point(string path, string reminder, string? entry)

@@ -55,6 +55,7 @@ internal sealed class MessageEncoder(int sender)
             Hold = hold,
             Deadline = message.Deadline,
             OnFailure = message.OnFailure,
+            Ticket = message.Ticket,
             Trace = message.Trace,
             TraceState = message.TraceState,
         });
@@ -108,6 +109,7 @@ internal sealed class MessageEncoder(int sender)
             Entity = header.Entity,
             IsExempt = message.IsExempt,
             NeedsNoRoom = message.NeedsNoRoom,
+            TicketKey = message.TicketKey,
             IsCall = header.Callers is not null,
             Reminder = header.Reminder,
             DueAt = header.DueAt ?? default,

@@ -142,6 +142,9 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <summary>Sent if the command is given up. It then does not become a dead letter.</summary>
     public FailureNotice? OnFailure { get; init; }
 
+    /// <summary>Set if it is an <c>onFailure</c> that was sent: its <see cref="FailureNotice.Ticket"/>.</summary>
+    public string? Ticket { get; init; }
+
     public string? Reminder { get; init; }
 
     public DateTimeOffset? DueAt { get; init; }
