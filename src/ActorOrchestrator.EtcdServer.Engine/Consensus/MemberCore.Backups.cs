@@ -62,7 +62,7 @@ internal sealed partial class MemberCore
     public async Task<StoreContent> ReadContentAsync(bool isConfirmed)
     {
         using StateImage image = await InSectionAsync(() => Picture().Image).ConfigureAwait(false);
-        StoreContent content = image.ToContent();
+        StoreContent content = image.ToBackup();
         if (!isConfirmed)
         {
             RecoveryLog.UnconfirmedBackup(_setting.Log, "AO-RFT-6031", content.Revision);

@@ -116,8 +116,10 @@ internal sealed partial class MemberCore
 
     private void CompactByItself()
     {
-        if (_setting.Compaction?.Look(
-            _setting.Time.GetElapsedTime(_started), View.Revision, View.CompactRevision) is { } revision)
+        TimeSpan sinceStart = _setting.Time.GetElapsedTime(_started);
+        long? due = _setting.Compaction?.Look(sinceStart, View.Revision, View.CompactRevision)
+            ?? _setting.ErasureCompaction?.Look(sinceStart, View);
+        if (due is { } revision)
         {
             ProposeAsLeader(new InternalRaftRequest { Compaction = new CompactionRequest { Revision = revision } });
         }

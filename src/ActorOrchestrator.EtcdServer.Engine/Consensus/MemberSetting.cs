@@ -100,6 +100,9 @@ internal sealed record MemberSetting
     /// <summary>What compacts by itself; null for nothing.</summary>
     public AutoCompaction? Compaction { get; init; }
 
+    /// <summary>What compacts after an entity was erased; null for nothing.</summary>
+    public ErasureCompaction? ErasureCompaction { get; init; }
+
     /// <summary>When the members compare their state.</summary>
     public CorruptionChecks Checks { get; init; } = new(AtStart: true, TimeSpan.FromMinutes(1), Every: null);
 

@@ -50,6 +50,12 @@ internal sealed class StateImage : IDisposable
     /// the image is disposed and compaction goes on.</summary>
     public StoreContent ToContent() => new(_revision, _compactRevision, _leases, _auth, _store.Records().ToArray());
 
+    /// <summary>The same, but without history if an orchestrator uses the store. That history has the states of erased
+    /// entities, and a restore would drop it anyway.</summary>
+    public StoreContent ToBackup() => OrchestratorKeys.AreAmong(_store.Records())
+        ? new(_revision, CompactRevision: _revision, _leases, _auth, _store.RecordsLeftBy(_revision).ToArray())
+        : ToContent();
+
     /// <inheritdoc/>
     public void Dispose() => _store.Dispose();
 }

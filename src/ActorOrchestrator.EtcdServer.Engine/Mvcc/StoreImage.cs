@@ -22,20 +22,24 @@ internal sealed class StoreImage : IDisposable
     /// <summary>Everything that <see cref="StoreLoader"/> needs, in the order in which it needs it.</summary>
     /// <remarks><para>First what the compaction has left, by keys; then the changes since then, by revisions.</para>
     /// </remarks>
-    public IEnumerable<Record> Records()
+    public IEnumerable<Record> Records() => RecordsLeftBy(_compactRevision);
+
+    /// <summary>The records that a compaction to this revision would leave, in the same order.</summary>
+    /// <param name="compactRevision">From the view's compact revision to its revision.</param>
+    public IEnumerable<Record> RecordsLeftBy(long compactRevision)
     {
-        if (_compactRevision > 1)
+        if (compactRevision > 1)
         {
             foreach (Record newest in _keys.In(KeyRange.Everything))
             {
-                if (newest.At(_compactRevision) is { IsTombstone: false } kept && kept.Main < _compactRevision)
+                if (newest.At(compactRevision) is { IsTombstone: false } kept && kept.Main < compactRevision)
                 {
                     yield return kept;
                 }
             }
         }
 
-        for (long position = _log.PositionOf(_compactRevision); position < _log.End; position++)
+        for (long position = _log.PositionOf(compactRevision); position < _log.End; position++)
         {
             if (_log[position] is { } record)
             {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Snapshots;
 
 namespace ActorOrchestrator.EtcdServer.Hosting;
@@ -18,7 +19,7 @@ internal static class RevisionBump
     /// <param name="now">Puts a second restore of the same backup above all that was written after the first.</param>
     public static long Default(StoreContent content, bool isOnlyMember, DateTimeOffset now)
     {
-        if (!content.Records.Any(record => IsOfOrchestrator(record.KeySpan)))
+        if (!OrchestratorKeys.AreAmong(content.Records))
         {
             return 0;
         }
@@ -26,8 +27,4 @@ internal static class RevisionBump
         long byClock = (now.ToUnixTimeSeconds() * RevisionsPerSecond) - content.Revision;
         return isOnlyMember ? Math.Max(Minimum, byClock) : Minimum;
     }
-
-    // The second finds an orchestrator with a ReservedPath of its own.
-    private static bool IsOfOrchestrator(ReadOnlySpan<byte> key) =>
-        key.IndexOf("__ao__/"u8) >= 0 || key.EndsWith("/schema-version"u8);
 }

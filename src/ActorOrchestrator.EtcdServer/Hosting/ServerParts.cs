@@ -88,6 +88,7 @@ internal sealed record ServerParts(
             Compaction = options.AutoCompactionRetention <= 0
                 ? null
                 : new AutoCompaction(options.AutoCompactionMode, options.AutoCompactionRetention),
+            ErasureCompaction = StoreSpace.ChoosesRetention(options) ? new ErasureCompaction() : null,
             Checks = new CorruptionChecks(
                 options.InitialCorruptCheck,
                 options.CompactHashCheckEnabled ? options.CompactHashCheckTime : null,

@@ -10,14 +10,17 @@ internal static class StoreSpace
     // Orchestrators need history only to resume their watches, and list their keys again when it is gone.
     private const long SmallHistoryBytes = 64 << 20;
 
+    /// <summary>Whether the operator has left it to the server how much history stays.</summary>
+    public static bool ChoosesRetention(EtcdServerOptions options) =>
+        options is { AutoCompactionRetention: EtcdServerOptions.RetentionBySize, ActsAsEtcd: false };
+
     /// <param name="options">Checked.</param>
     /// <param name="store">After its start.</param>
     /// <param name="isNew">Whether this start has created the store.</param>
     public static SpaceRules Of(EtcdServerOptions options, StoreView store, bool isNew)
     {
         MemoryBudget memory = options.Memory;
-        bool compactsBySize =
-            options is { AutoCompactionRetention: EtcdServerOptions.RetentionBySize, ActsAsEtcd: false };
+        bool compactsBySize = ChoosesRetention(options);
 
         // History that may be compacted is no reason to take memory that the garbage collector needs.
         long keptBytes = store.SizeBytes - (compactsBySize ? store.HistoryBytes : 0);
