@@ -191,6 +191,11 @@ internal static class Errors
             "No statement is blocking the subtask, or several were replaced.",
             "Select it with --position, as shown in the error in `ao dm status`."),
         new(
+            "AO-CLI-9134",
+            "An import has skipped entities that have another state than their lines.",
+            "They existed before the import, or a command has reached them first.",
+            "Compare them with `ao entity show`. To overwrite them, import their lines with --replace."),
+        new(
             "AO-CLI-9200",
             "No members were found.",
             "etcd has no member keys under the root: no member is running, or the root is wrong.",

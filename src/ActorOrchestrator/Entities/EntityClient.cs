@@ -88,7 +88,9 @@ internal class EntityClient<TState>(
     public async IAsyncEnumerable<EntityChange<TState>> ReadAllAsync([EnumeratorCancellation] CancellationToken cancel)
     {
         Bound own = Own;
-        await foreach (IEnumerable<StoredState> page in Store.States.ReadPagesAsync(cancel).ConfigureAwait(false))
+        StateScanClient states = Store.States;
+        long revision = await states.ReadRevisionAsync(cancel).ConfigureAwait(false);
+        await foreach (IEnumerable<StoredState> page in states.ReadPagesAsync(revision, cancel).ConfigureAwait(false))
         {
             foreach (StoredState stored in page)
             {

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Entities.States;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -35,12 +36,13 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
     public Task<bool> EraseAsync(string entity, CancellationToken cancel) =>
         store.Erasure.EraseAsync(entity, () => OrderAsync(entity, EntityOrders.Erase, argument: "", cancel), cancel);
 
-    /// <summary>Has the entity's host check a state with its codec, and store it.</summary>
-    /// <returns>False if the entity has a state, which was not to be replaced.</returns>
-    public Task<bool> ImportAsync(string entity, byte[] state, bool replaces, CancellationToken cancel)
+    /// <summary>Has the entity's host read a line of an import with its codec.</summary>
+    /// <param name="type">One of the <see cref="EntityOrders"/> for lines.</param>
+    /// <returns>The <see cref="StoredReply"/> of the order.</returns>
+    public Task<ByteString> SendLineAsync(string type, string entity, ImportedState state, CancellationToken cancel)
     {
-        Envelope order = EntityOrders.Of(store.Kind, entity, replaces ? EntityOrders.Replace : EntityOrders.Import);
-        return OrderAsync(order with { Body = state, IsState = true, IsExempt = false }, cancel);
+        Envelope order = EntityOrders.Of(store.Kind, entity, type);
+        return ExchangeAsync(order with { Body = state.Encode(), IsState = true, IsExempt = false }, cancel);
     }
 
     /// <summary>Leaves the names of reminders in the entity's key, which an erasure deletes anyway.</summary>
@@ -203,11 +205,12 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
         return (await new EtcdCommitStore(inboxes.Etcd).TxnAsync(request).ConfigureAwait(false)).Succeeded;
     });
 
-    private Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel) =>
-        OrderAsync(EntityOrders.Of(store.Kind, entity, type, argument), cancel);
+    private async Task<bool> OrderAsync(string entity, string type, string argument, CancellationToken cancel) =>
+        StoredReply.OfOrder(hasChanged: true)
+        == await ExchangeAsync(EntityOrders.Of(store.Kind, entity, type, argument), cancel).ConfigureAwait(false);
 
     // A tool must leave no watch behind.
-    private async Task<bool> OrderAsync(Envelope packed, CancellationToken cancel)
+    private async Task<ByteString> ExchangeAsync(Envelope packed, CancellationToken cancel)
     {
         TimeProvider time = inboxes.Time;
         string entity = packed.Entity!;
@@ -220,7 +223,7 @@ internal sealed class EntityRepairClient(InboxClient inboxes, EntityStoreClient 
             if (await ReadAsync(Keys.Inbox.Reply(order.Stamp), cancel).ConfigureAwait(false) is { } reply)
             {
                 StoredReply.RequireSuccess(reply.Value, $"{store.Kind}/{entity}");
-                return reply.Value == StoredReply.OfOrder(hasChanged: true);
+                return reply.Value;
             }
         }
 

@@ -53,9 +53,9 @@ public interface IEntities<TState>
     /// <param name="cancel">Stops waiting.</param>
     Task<ImmutableArray<string>> ListPageAsync(int limit, string? after = null, CancellationToken cancel = default);
 
-    /// <summary>Reads all states as a stream, without activating the entities.</summary>
-    /// <remarks>They are those of one moment, unless etcd compacts its history before the last one is read. The rest
-    /// are then those of a later moment.</remarks>
+    /// <summary>Reads the states of one moment as a stream, without activating the entities.</summary>
+    /// <exception cref="JobException">AO-JOB-0348: etcd has compacted its history before the last one was read. For
+    /// slow work on each entity, use <see cref="ListPageAsync"/>.</exception>
     IAsyncEnumerable<EntityChange<TState>> ReadAllAsync(CancellationToken cancel = default);
 
     /// <summary>Stores all states in the version that this program writes, without running their actors. When it

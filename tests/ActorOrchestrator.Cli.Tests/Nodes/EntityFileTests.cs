@@ -47,7 +47,7 @@ public sealed class EntityFileTests : IAsyncLifetime
         string lines = await RunAsync(0, "export", "from");
         await File.WriteAllTextAsync(_file, lines.ReplaceLineEndings("\r\n") + "\r\n", Encoding.Unicode);
 
-        await RunAsync(0, "import", "to", _file, "--yes");
+        await RunAsync(1, "import", "to", _file, "--yes");
         Assert.Equal("kept", await Notes("to").GetStateAsync("a/b"));
         await RunAsync(0, "import", "to", _file, "--yes", "--replace");
         Assert.Equal(lines, await RunAsync(0, "export", "to"));

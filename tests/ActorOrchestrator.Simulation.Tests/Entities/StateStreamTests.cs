@@ -1,3 +1,6 @@
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.States;
+
 namespace ActorOrchestrator.Simulation.Tests.Entities;
 
 /// <summary>
@@ -93,27 +96,78 @@ public sealed class StateStreamTests : IDisposable
     }
 
     [Fact]
-    public async Task A_stream_continues_after_a_compaction_and_leaves_out_an_entity_with_only_a_reminder()
+    public async Task A_stream_has_the_states_of_one_moment_and_leaves_out_an_entity_with_only_a_reminder()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        string[] ids = [.. Enumerable.Range(1_000, 1_500).Select(number => $"{number}")];
-        Assert.All(ids, id => test.Put($"entity/state/logs/{id}", "\n+[\"x\"]"));
+        string[] ids = PutStates(test, 4_200);
         test.Put("entity/state/logs/0", "{}\n");
-        await using IAsyncEnumerator<EntityChange<List<string>>> states =
-            test.Client.ReadAllAsync().GetAsyncEnumerator();
+
+        List<EntityChange<List<string>>> read = ReadAll(test, afterFirst: () =>
+        {
+            test.Call(ids[^1], "later");
+            test.Call("new", "later");
+            test.Run(client => client.DeleteAsync(ids[^2]));
+        });
+
+        Assert.Equal(ids, read.Select(one => one.Id));
+        Assert.All(read, one => Assert.Equal(["x"], one.State));
+    }
+
+    [Fact]
+    public async Task A_stream_reads_only_a_few_states_ahead_and_fails_if_their_moment_is_compacted()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        PutStates(test, 65);
+
+        JobException failure = Assert.Throws<JobException>(() => ReadAll(test, afterFirst: () =>
+        {
+            test.Put("other", "");
+            test.Cluster.Etcd.CompactAsAnotherClient();
+        }));
+
+        Assert.Equal("AO-JOB-0348", failure.Code);
+    }
+
+    [Fact]
+    public async Task The_scan_of_a_rewrite_continues_after_a_compaction()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        string[] ids = PutStates(test, 130);
+        IAsyncEnumerator<IEnumerable<StoredState>> pages = new EntityStoreClient(test.Jobs.Inboxes, EntityCluster.Kind)
+            .States.ReadPagesAsync(StateScanClient.AnyRevision, default).GetAsyncEnumerator();
         List<string> read = [];
 
-        while (test.Cluster.Time.Run(() => states.MoveNextAsync().AsTask()))
+        while (test.Cluster.Time.Run(() => pages.MoveNextAsync().AsTask()))
         {
-            read.Add(states.Current.Id);
-            if (read.Count == 1)
-            {
-                test.Put("other", "");
-                test.Cluster.Etcd.CompactAsAnotherClient();
-            }
+            read.AddRange(pages.Current.Select(stored => stored.Id));
+            test.Put("other", "");
+            test.Cluster.Etcd.CompactAsAnotherClient();
         }
 
         Assert.Equal(ids, read);
+    }
+
+    private static string[] PutStates(EntityCluster test, int count)
+    {
+        string[] ids = [.. Enumerable.Range(1_000, count).Select(number => $"{number}")];
+        Assert.All(ids, id => test.Put($"entity/state/logs/{id}", "\n+[\"x\"]"));
+        return ids;
+    }
+
+    private static List<EntityChange<List<string>>> ReadAll(EntityCluster test, Action afterFirst)
+    {
+        IAsyncEnumerator<EntityChange<List<string>>> states = test.Client.ReadAllAsync().GetAsyncEnumerator();
+        List<EntityChange<List<string>>> read = [];
+        while (test.Cluster.Time.Run(() => states.MoveNextAsync().AsTask()))
+        {
+            read.Add(states.Current);
+            if (read.Count == 1)
+            {
+                afterFirst();
+            }
+        }
+
+        return read;
     }
 
     /// <returns>The last text of each state so far.</returns>

@@ -64,7 +64,7 @@ internal static class ToolCosts
             yield return new($"ao {command}", "ms", own.Milliseconds, floor.Milliseconds, "ao kv get of one key");
         }
 
-        ProcessCost export = await RunAsync(Ao, "entity export carts", host.Endpoint);
+        ProcessCost export = await RunAsync(Ao, "entity export carts --states-only", host.Endpoint);
         ProcessCost all = await RunAsync("etcdctl", $"get {WideHost.Root} --prefix", host.Endpoint);
         yield return new(
             "ao entity export, each entity", "µs", 1e3 * export.Milliseconds / count, 1e3 * all.Milliseconds / count,

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Runtime.CompilerServices;
 using System.Text;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
@@ -9,22 +8,25 @@ using ActorOrchestrator.Etcd;
 
 namespace ActorOrchestrator.Cli.Commands.Entity;
 
-/// <summary><c>ao entity import</c>. It reads its file twice, so that a bad line changes nothing.</summary>
+/// <summary><c>ao entity import</c>. It checks the file, then the hosts check it, and only then is it stored.</summary>
 internal sealed class EntityImport : JobVerb
 {
-    private const int StatesAtOnce = 200;
+    private const int IdsInError = 10;
 
     private readonly Argument<string> _kind = Required<string>("KIND", "The kind. One of its hosts must run.");
     private readonly Argument<string> _file = Required<string>("FILE", "JSON lines, as from ao entity export.");
     private readonly Option<bool> _replace = Flag("--replace", "Also replaces the states that exist.");
+    private readonly Option<bool> _asExported = Flag(
+        "--as-exported", "For an unedited export: keeps unknown members, and takes a missing version for 1.");
 
     public EntityImport()
-        : base("import", "Stores the states of a file for the entities that have none.",
+        : base("import", "Checks all lines of a file, and stores their states for the entities that have none.",
             "ao entity import accounts accounts.jsonl --root /bank/")
     {
         Add(_kind);
         Add(_file);
         Add(_replace);
+        Add(_asExported);
     }
 
     /// <inheritdoc/>
@@ -32,9 +34,16 @@ internal sealed class EntityImport : JobVerb
     {
         string kind = call.Arguments.GetRequiredValue(_kind);
         bool replaces = call.Arguments.GetValue(_replace);
+        bool isAsExported = call.Arguments.GetValue(_asExported);
         EntityStoreClient entities = await FindEntitiesAsync(call, etcd, jobs, kind, stop);
-        await using FileStream file = Open(Path.Combine(call.Shell.Folder, call.Arguments.GetRequiredValue(_file)));
-        int count = await CountAsync(file, stop);
+        await using FileStream stream = Open(Path.Combine(call.Shell.Folder, call.Arguments.GetRequiredValue(_file)));
+        if (!stream.CanSeek)
+        {
+            throw CliException.Usage("AO-CLI-9003", "FILE is a pipe. Save the lines in a file first.");
+        }
+
+        var file = new StateFile(stream, isAsExported);
+        int count = Check(file, stop);
         string existing = replaces ? "are replaced" : "stay";
         string preview = $"{ListText.CountOf(count, "state")} will be imported. Those that exist {existing}.";
         if (!await call.ConfirmAsync(Report.One(("kind", kind), ("outcome", "preview"), ("text", preview)), stop))
@@ -42,30 +51,29 @@ internal sealed class EntityImport : JobVerb
             return ExitCodes.Done;
         }
 
-        int imported = 0;
-        var parallel = new ParallelOptions { MaxDegreeOfParallelism = StatesAtOnce, CancellationToken = stop };
+        var import = new ImportClient(entities, file);
         try
         {
-            await Parallel.ForEachAsync(ReadAsync(file, stop), parallel, async (line, _) =>
-            {
-                if (await entities.Repairs.ImportAsync(line.Id, line.State, replaces, stop))
-                {
-                    Interlocked.Increment(ref imported);
-                }
-            });
+            await import.CheckAsync(stop);
+        }
+        catch (JobException failure)
+        {
+            throw Failure(failure, $"Nothing was imported. {RemedyOf(failure, isAsExported)}");
+        }
+
+        try
+        {
+            await import.StoreAsync(replaces, stop);
         }
         catch (JobException failure)
         {
             string more = failure.IsOutcomeUnknown ? ", and some more may follow when their host runs" : "";
-            throw new CliException(
-                failure.Code, failure.Message[failure.Code.Length..].Trim(),
-                $"{imported} of {count} states were imported{more}. Fix the cause, and run the command again.");
+            throw Failure(
+                failure,
+                $"{import.Imported} of {count} states were imported{more}. Fix the cause, and run the command again.");
         }
 
-        return call.Print(Report.One(("kind", kind), ("imported", imported), ("skipped", count - imported)) with
-        {
-            Note = imported < count ? "The skipped entities have a state. --replace overwrites it." : null,
-        });
+        return Print(call, kind, count, import);
     }
 
     private static FileStream Open(string path)
@@ -80,58 +88,47 @@ internal sealed class EntityImport : JobVerb
         }
     }
 
-    private static async Task<int> CountAsync(FileStream file, CancellationToken stop)
+    private static int Check(StateFile file, CancellationToken stop)
     {
-        if (!file.CanSeek)
+        const string Remedy = "Nothing was imported. Fix the file, and run the command again.";
+        try
         {
-            throw CliException.Usage("AO-CLI-9003", "FILE is a pipe. Save the lines in a file first.");
+            return file.Check(stop);
         }
-
-        HashSet<string> ids = new(StringComparer.Ordinal);
-        await foreach ((string id, _, int number) in ReadAsync(file, stop))
+        catch (FormatException wrong)
         {
-            if (!ids.Add(id))
-            {
-                throw BadLine(number, $"An earlier line has the id {id} too.");
-            }
+            throw CliException.Usage("AO-CLI-9003", wrong.Message, Remedy);
         }
-
-        return ids.Count;
-    }
-
-    private static async IAsyncEnumerable<(string Id, byte[] State, int Number)> ReadAsync(
-        FileStream file, [EnumeratorCancellation] CancellationToken stop)
-    {
-        file.Position = 0;
-        using var lines = new StreamReader(file, new UTF8Encoding(false, throwOnInvalidBytes: true), leaveOpen: true);
-        for (int number = 1; ; number++)
+        catch (DecoderFallbackException)
         {
-            (string Id, byte[] State)? parsed;
-            try
-            {
-                if (await lines.ReadLineAsync(stop) is not { } line)
-                {
-                    yield break;
-                }
-
-                parsed = string.IsNullOrWhiteSpace(line) ? null : StateLines.Parse(line);
-            }
-            catch (FormatException wrong)
-            {
-                throw BadLine(number, wrong.Message);
-            }
-            catch (DecoderFallbackException)
-            {
-                throw CliException.Usage("AO-CLI-9003", "FILE is not UTF-8, so nothing was imported.");
-            }
-
-            if (parsed is var (id, state))
-            {
-                yield return (id, state, number);
-            }
+            throw CliException.Usage("AO-CLI-9003", "FILE is not UTF-8.", Remedy);
         }
     }
 
-    private static CliException BadLine(int number, string reason) =>
-        CliException.Usage("AO-CLI-9003", $"Line {number} is not valid, so nothing was imported. {reason}");
+    private static string RemedyOf(JobException failedCheck, bool isAsExported) =>
+        failedCheck.Code is JobException.HandlerFailedCode && !isAsExported
+            ? "Fix the line. If the file is an unedited export of this kind, add --as-exported. If the host has no "
+                + $"handler for {EntityOrders.CheckLine}, upgrade it to the release of ao."
+            : "Fix the cause, and run the command again.";
+
+    private static CliException Failure(JobException failure, string remedy) =>
+        new(failure.Code, failure.Message[failure.Code.Length..].Trim(), remedy);
+
+    private static int Print(Call call, string kind, int count, ImportClient import)
+    {
+        var report = Report.One(("kind", kind), ("imported", import.Imported), ("skipped", count - import.Imported));
+        if (import.Conflicts.Count == 0)
+        {
+            return call.Print(report with
+            {
+                Note = import.Imported < count ? "The skipped entities already have the states of their lines." : null,
+            });
+        }
+
+        call.Print(report.With("conflicts", [.. import.Conflicts]));
+        int unnamed = import.Conflicts.Count - IdsInError;
+        string ids = ListText.Of(import.Conflicts.Take(IdsInError)) + (unnamed > 0 ? $"; and {unnamed} more" : "");
+        throw new CliException(
+            "AO-CLI-9134", $"These entities were skipped, because they have another state than their lines: {ids}.");
+    }
 }

@@ -17,10 +17,20 @@ internal static class EntityOrders
     /// <summary>Its argument is the version in which the state is to be stored.</summary>
     public const string Rewrite = "ao:rewrite";
 
-    /// <summary>Its body is a state, which is stored unless the entity has one.</summary>
+    /// <summary>Its body is a line of an import, which is only read. It fails if that cannot be stored.</summary>
+    public const string CheckLine = "ao:check-line";
+
+    /// <summary>The same, and the line's state is stored unless the entity has one.</summary>
+    public const string ImportLine = "ao:import-line";
+
+    /// <summary>The same, and the line's state is stored in any case.</summary>
+    public const string ReplaceLine = "ao:replace-line";
+
+    /// <summary>Sent only by the tool of release 0.6.0. Its body is a state, which is stored unless the entity has one.
+    /// </summary>
     public const string Import = "ao:import";
 
-    /// <summary>Its body is a state, which is stored in any case.</summary>
+    /// <summary>Sent only by the tool of release 0.6.0. Its body is a state, which is stored in any case.</summary>
     public const string Replace = "ao:replace";
 
     /// <summary>Its argument is the reminder's id, or <see cref="ByName"/>.</summary>
@@ -46,7 +56,8 @@ internal static class EntityOrders
 
     public static bool Deletes(StoredMessage entry) => entry.Header?.Type is Delete or Erase;
 
-    public static bool NeedsCodec(StoredMessage entry) => entry.Header?.Type is Rewrite or Import or Replace;
+    public static bool NeedsCodec(StoredMessage entry) =>
+        entry.Header?.Type is Rewrite or CheckLine or ImportLine or ReplaceLine or Import or Replace;
 
     /// <summary>Takes the place of a reminder's id, which changes each time that the reminder sets itself again.
     /// </summary>

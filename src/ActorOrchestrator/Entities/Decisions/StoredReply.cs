@@ -26,6 +26,9 @@ internal static class StoredReply
     public static ByteString DeadlinePassed { get; } =
         ByteString.CopyFromUtf8($"{RememberedId.Released}{DeadlineType}\nIts deadline has passed.");
 
+    /// <summary>The reply to an import whose entity has that very state already.</summary>
+    public static ByteString SameState { get; } = ByteString.CopyFromUtf8("+same");
+
     /// <summary>Says only whether the call was applied.</summary>
     public static ByteString Erased(ByteString reply)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Keys.Json;
 
@@ -36,25 +37,43 @@ internal sealed class RewriteClient(EntityCallClient calls, int version)
     private async Task<bool> RewriteOnceAsync(CancellationToken cancel)
     {
         bool hasFound = false;
-        await foreach (IEnumerable<StoredState> page in calls.Store.States.ReadPagesAsync(cancel).ConfigureAwait(false))
+        await foreach (List<string> ids in FindOtherVersionsAsync(cancel).ConfigureAwait(false))
         {
-            foreach (StoredState[] some in page.Where(HasOtherVersion).Chunk(OrdersAtOnce))
-            {
-                hasFound = true;
-                JobException?[] failures =
-                    await Task.WhenAll(some.Select(one => TryRewriteAsync(one.Id, cancel))).ConfigureAwait(false);
-                _firstFailure ??= failures.OfType<JobException>().FirstOrDefault();
+            hasFound = true;
+            JobException?[] failures =
+                await Task.WhenAll(ids.Select(id => TryRewriteAsync(id, cancel))).ConfigureAwait(false);
+            _firstFailure ??= failures.OfType<JobException>().FirstOrDefault();
 
-                // With no host, or no etcd, each further group would only wait for the same timeout.
-                if (Array.TrueForAll(failures, failure => failure is { IsOutcomeUnknown: true })
-                    && some.Length == OrdersAtOnce)
-                {
-                    return true;
-                }
+            // With no host, or no etcd, each further group would only wait for the same timeout.
+            if (Array.TrueForAll(failures, failure => failure is { IsOutcomeUnknown: true }))
+            {
+                break;
             }
         }
 
         return hasFound;
+    }
+
+    // The rewrites make etcd compact, so a scan of one revision might never finish.
+    private async IAsyncEnumerable<List<string>> FindOtherVersionsAsync(
+        [EnumeratorCancellation] CancellationToken cancel)
+    {
+        List<string> ids = [];
+        await foreach (IEnumerable<StoredState> page in calls.Store.States
+            .ReadPagesAsync(StateScanClient.AnyRevision, cancel).ConfigureAwait(false))
+        {
+            ids.AddRange(page.Where(HasOtherVersion).Select(stored => stored.Id));
+            if (ids.Count >= OrdersAtOnce)
+            {
+                yield return ids;
+                ids = [];
+            }
+        }
+
+        if (ids.Count > 0)
+        {
+            yield return ids;
+        }
     }
 
     private bool HasOtherVersion(StoredState stored) => JsonVersions.VersionOf(stored.State!.Span, out _) != version;

@@ -16,8 +16,21 @@ internal static class StateOrders
     {
         // The codec and the upgrades are the application's code.
         await setting.LeaveLoop();
-        ByteString? state =
-            turn.Entry.Header!.Type is EntityOrders.Rewrite ? Rewritten(codec, turn) : Imported(codec, turn);
+        if (turn.Entry.Header!.Type is EntityOrders.Rewrite)
+        {
+            Store(turn, Rewritten(codec, turn));
+        }
+        else
+        {
+            Import(codec, turn);
+        }
+
+        return TurnResult.Handled;
+    }
+
+    /// <param name="state">Null to change nothing.</param>
+    private static void Store(Turn turn, ByteString? state)
+    {
         if (state is not null)
         {
             StoredValues.RequireCheckpointSize(turn.Entity, state, "state");
@@ -25,14 +38,43 @@ internal static class StateOrders
         }
 
         turn.Reply = StoredReply.OfOrder(hasChanged: state is not null);
-        return TurnResult.Handled;
     }
 
-    private static ByteString? Imported<TState>(ICodec<TState> codec, Turn turn)
+    private static void Import<TState>(ICodec<TState> codec, Turn turn)
     {
-        var state = ByteString.CopyFrom(turn.Entry.Body);
-        _ = StoredValues.Read(codec, state, "imported state");
-        return turn.State is null || turn.Entry.Header!.Type is EntityOrders.Replace ? state : null;
+        string order = turn.Entry.Header!.Type;
+        ImportedState line = order is EntityOrders.Import or EntityOrders.Replace
+            ? new ImportedState(LineForm.AsExported, ByteString.CopyFrom(turn.Entry.Body))
+            : ImportedState.Decode(turn.Entry.Body);
+        ByteString state = line.ToStored(codec);
+        if (order is EntityOrders.CheckLine)
+        {
+            StoredValues.RequireCheckpointSize(turn.Entity, state, "state");
+            turn.Reply = StoredReply.OfOrder(hasChanged: false);
+        }
+        else if (turn.State is null || order is EntityOrders.ReplaceLine or EntityOrders.Replace)
+        {
+            Store(turn, state);
+        }
+        else
+        {
+            bool isSame = AreSame(codec, turn.State, state);
+            turn.Reply = isSame ? StoredReply.SameState : StoredReply.OfOrder(hasChanged: false);
+        }
+    }
+
+    // The stored bytes may have an older version, or another process may have written a set in another order.
+    private static bool AreSame<TState>(ICodec<TState> codec, ByteString stored, ByteString imported)
+    {
+        try
+        {
+            return stored == imported || codec.Encode(StoredValues.Read(codec, stored, "state")) == imported;
+        }
+        catch (JobException)
+        {
+            // The line can be read and the stored state cannot, so the import reports the entity as different.
+            return false;
+        }
     }
 
     private static ByteString? Rewritten<TState>(ICodec<TState> codec, Turn turn)

@@ -230,6 +230,18 @@ internal static class JobCatalogue
             "Its inbox has commands, reminders or dead letters, which would be deleted with it.",
             "Run ao inbox show. Resume the job to handle them, discard them, or delete the job."),
         new(
+            "AO-JOB-0348",
+            "The states of a kind could not be read as of one moment.",
+            "etcd has compacted its history before the last state was read.",
+            "Read them again. If that keeps failing, let etcd keep its history for longer. For slow work on each "
+                + "entity, use ListPageAsync instead of ReadAllAsync."),
+        new(
+            "AO-JOB-0349",
+            "An export would leave out reminders, waiting commands or dead letters.",
+            "An export has only states. An unfinished transfer, or a hold that a reminder releases, would be lost.",
+            "Stop the callers, and export when nothing is left; `ao inbox list` shows what waits. To move everything, "
+                + "use `ao store snapshot save`. To accept the loss, add --states-only."),
+        new(
             "AO-JOB-0360",
             "A process has more jobs than it can hand over within DrainTimeout.",
             "A graceful shutdown moves about 500 jobs a second, and fewer if etcd is slow or their last saves are "
