@@ -30,6 +30,9 @@ internal static class StoredReply
     public static ByteString DeadlinePassed { get; } =
         ByteString.CopyFromUtf8($"{RememberedId.Released}{DeadlineType}\nIts deadline has passed.");
 
+    /// <summary>The reply to an import whose entity has that very state already.</summary>
+    public static ByteString SameState { get; } = ByteString.CopyFromUtf8("+same");
+
     /// <summary>Says only whether the call was applied.</summary>
     public static ByteString Erased(ByteString reply)
     {
@@ -62,7 +65,7 @@ internal static class StoredReply
         }
 
         Type type = typeof(T) == typeof(object) ? reply.GetType() : typeof(T);
-        byte[] body = Envelopes.Pack(JobAddress.None, reply, codecs.CodecOf(type).ForReplies).Body;
+        byte[] body = Envelopes.Encode(JobAddress.None, reply, codecs.CodecOf(type).ForReplies).Body;
         if (body.Length > MessageEncoder.MaxBytes)
         {
             throw new JobException(
