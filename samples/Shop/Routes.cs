@@ -47,7 +47,11 @@ internal static class Routes
             .Where(row => row.Name != null && row.Name.Contains(name ?? ""))
             .OrderByDescending(row => row.Revision).Take(100).ToListAsync());
 
-        admin.MapDelete("/orders/{id}", (string id, IEntities<Order> orders) => orders[id].EraseAsync());
+        // An unfinished order holds seats and may have been charged. Only its next step releases or refunds them.
+        admin.MapDelete("/orders/{id}", async (string id, IEntities<Order> orders) =>
+            await orders[id].GetStateAsync() is { Step: OrderStep.Reserving or OrderStep.Paying }
+                ? Results.Conflict("The order is not finished.")
+                : Results.Ok(await orders[id].EraseAsync()));
 
         // A real shop saves the voucher in the transaction that has caused it, such as a return.
         admin.MapPost("/vouchers", async (Voucher voucher, ShopDb db) =>

@@ -53,23 +53,6 @@ public sealed class ShopTests() : TestKit("akka.test.single-expect-default = 30s
         Assert.Empty((await _host.Entities<Show>()["gig"].GetStateAsync())!.Sold);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task An_order_that_is_erased_during_its_payment_stays_erased(bool keepsFailing)
-    {
-        _provider.LosesAnswers = true;
-        string order = await OrderAsync("Ann Kim", seat: 1);
-        await _host.UntilAsync(() => _provider.Cents > 0);
-
-        await Orders[order].EraseAsync();
-        _provider.LosesAnswers = keepsFailing;
-        await _host.AdvanceCalendarAsync(TimeSpan.FromSeconds(123));
-
-        Assert.Equal(0, (await _host.Entities<Payment>().GetInboxAsync(order)).Commands);
-        Assert.Null(await Orders[order].GetStateAsync());
-    }
-
     [Fact]
     public async Task A_cart_expires()
     {

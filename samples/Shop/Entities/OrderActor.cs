@@ -26,25 +26,13 @@ internal sealed class OrderActor : EntityActor<Order>
             To<Show>(place.Show).Send(new Reserve(Id, place.Seats));
         });
 
-        // The answers of the show and the payment are ordinary commands, which also reach an order that was erased.
         On((Reserved reserved) =>
         {
-            if (State.Step is OrderStep.None)
-            {
-                return;
-            }
-
             State = State with { Step = OrderStep.Paying, Cents = reserved.Cents };
             To<Payment>(Id).Send(new Charge(reserved.Cents), Time.GetUtcNow().AddMinutes(2), onFailure: new Cancel());
         });
 
-        On((Finish finish) =>
-        {
-            if (State.Step is not OrderStep.None)
-            {
-                State = State with { Step = finish.Step };
-            }
-        });
+        On<Finish>(finish => State = State with { Step = finish.Step });
 
         // An attempt that has failed may still have charged the card.
         On((Cancel _) =>

@@ -185,7 +185,7 @@ public sealed class EntityMoveTests : IAsyncLifetime
 
     private sealed record Shop(string Currency) : IVersioned
     {
-        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(shop => shop["currency"] = "EUR")];
+        public static IReadOnlyList<JsonUpgrade> Upgrades => [new(2, shop => shop["currency"] = "EUR")];
     }
 
     private sealed class WalletActor : EntityActor<Wallet>

@@ -48,7 +48,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
 
     public bool TryAdd(TurnChanges turn)
     {
-        bool isSeparate = !IsEmpty && (turn.CommitsAlone || Turns is [{ CommitsAlone: true }]);
+        bool isSeparate = !IsEmpty && (turn.CommitsAlone || Turns is [{ CommitsAlone: true }] || MayOverlap(turn));
         long until = turn.Handled is null ? 0 : IdLog.EndOf(turn.ReplyWindow, now);
         int idOperations = 0;
         if (turn.Handled is { Reply: { } reply })
@@ -95,6 +95,12 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
 
     private static RequestOp OperationOf(string key, ByteString? value) =>
         value is null ? Op.Delete(key) : Op.Put(ByteString.CopyFromUtf8(key), value);
+
+    // A turn puts a ticket for each onFailure, and an erasure deletes the range of its entity's tickets. etcd refuses a
+    // transaction that puts a key which it also deletes.
+    private bool MayOverlap(TurnChanges turn) => turn.ErasedKeys is null
+        ? turn.Commands.Count > 0 && Turns.Exists(earlier => earlier.ErasedKeys is not null)
+        : _commands > 0;
 
     private bool TryAdd(
         Dictionary<string, ByteString?> writes, IReadOnlyList<Envelope> commands, int otherOperations, int idBytes)

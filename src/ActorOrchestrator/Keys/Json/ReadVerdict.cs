@@ -30,8 +30,13 @@ internal sealed class ReadVerdict(JsonReading reading, JsonRole role, JsonContra
     /// <summary>The same for JSON that a person has written, where a missing or unknown member is a mistake.</summary>
     public FormatException? FindStrictly()
     {
-        Difference? mistake = reading.Differences.Find(one =>
-            one.Kind is DifferenceKind.Unknown or DifferenceKind.Zeroed or DifferenceKind.Lacking);
+        // Members that were carried count too, because encoding the result would drop them.
+        IEnumerable<Difference> unknown =
+            from owner in reading.Known.Objects
+            from name in owner.Unknown
+            select new Difference(DifferenceKind.Unknown, owner.Stored!, name, owner);
+        Difference? mistake = unknown.FirstOrDefault()
+            ?? reading.Differences.Find(one => one.Kind is DifferenceKind.Zeroed or DifferenceKind.Lacking);
         if (mistake is null)
         {
             return Find();

@@ -64,6 +64,7 @@ public sealed class RoundTripTests
     {
         Assert.StartsWith("$ has the unknown member itme.", Fault("{'itme':1}"), StringComparison.Ordinal);
         Assert.StartsWith("$ lacks item.", Fault("{}"), StringComparison.Ordinal);
+        Assert.Contains("unknown member x", Fault("{'item':1,'x':1,'@carried':['x']}"), StringComparison.Ordinal);
 
         static string Fault(string json) => Assert.Throws<FormatException>(
             () => new CheckedJson<Settable<long>>().ReadStrictly(Bytes(json))).Message;
