@@ -7,12 +7,13 @@ namespace ActorOrchestrator.Keys.Json;
 /// <param name="contracts">Null if they are still to be configured.</param>
 internal sealed class JsonSetting(JsonContracts? contracts = null)
 {
+    private JsonContracts? _contracts = contracts;
     private Action<JsonSerializerOptions>? _configure;
 
     public JsonContracts Contracts =>
-        contracts ??= _configure is null ? JsonContracts.Default : JsonContracts.ConfiguredBy(_configure);
+        _contracts ??= _configure is null ? JsonContracts.Default : JsonContracts.ConfiguredBy(_configure);
 
-    public void Add(Action<JsonSerializerOptions> configure) => _configure += contracts is null
+    public void Add(Action<JsonSerializerOptions> configure) => _configure += _contracts is null
         ? configure
         : throw new InvalidOperationException("A codec has already used the JSON options. Call ConfigureJson first.");
 }
