@@ -25,7 +25,7 @@ internal static partial class SecretMask
     public static ImmutableArray<string> UsualWords { get; } =
     [
         "password", "passwd", "secret", "token", "authorization", "cookie", "apikey", "privatekey", "hashkey", "keypem",
-        "credential", "connectionstring",
+        "credential", "connectionstring", "passphrase", "pwd",
     ];
 
     // What may follow such a word without a capital or a separator, as in "secretkey".

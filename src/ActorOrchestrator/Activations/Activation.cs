@@ -54,7 +54,6 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
         var instance = new JobInstance(Loop.Setting, address, owner, changed => Loop.Later(() => Wake(changed)))
         {
             IsActor = kind.IsActor,
-            OnResumed = fault => Loop.Later(() => Failures.OnResumed(fault)),
         };
         Instance = instance;
         HasFinished = false;
@@ -72,7 +71,7 @@ internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress
 
         var spec = new JobActorSpec(kind, () => kind.Bind(instance), Mailbox, Loop.Telemetry.Activities)
         {
-            OnResumed = instance.OnResumed,
+            OnResumed = fault => Loop.Later(() => Failures.OnResumed(fault)),
         };
         _actor = (IJobActor)Loop.Start(address, spec, ended => OnEnded(ended.Cause, ended.Response));
         Array.ForEach(Mailbox.ToArray(), _actor.Offer);

@@ -75,9 +75,6 @@ internal sealed class JobInstance : IUntypedJob, IRetriedWork
 
     public required bool IsActor { get; init; }
 
-    /// <summary>Logs and records a failure after which the instance continues. For any thread.</summary>
-    public required Action<Exception> OnResumed { get; init; }
-
     public long Token { get; }
 
     public ByteString? Checkpoint { get; }

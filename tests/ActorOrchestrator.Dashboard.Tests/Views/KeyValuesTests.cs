@@ -56,6 +56,7 @@ public sealed class KeyValuesTests
     [Theory]
     [InlineData("secretary SECRETARY companySecretary tokenizer tokenSymbol token_type", false)]
     [InlineData("ApiToken apitoken API_KEY APIKey secretKey secretkey passwordHash AwsSecretAccessKey token2", true)]
+    [InlineData("pwd dbPwd passphrase", true)]
     public void A_name_is_that_of_a_secret_by_its_whole_words(string names, bool isMasked) =>
         Assert.All(names.Split(' '), name => Assert.Equal(isMasked, Of("/a", $$"""{"{{name}}":"x"}""").IsMasked));
 

@@ -84,9 +84,9 @@ public sealed class ProjectionRetryTests
         [
             alert.Text,
             Assert.Single(test.Cluster.Log, line => line.EventId == 356).Message,
-            test.Cluster.Time.Run(() => test.Jobs.GetStatusAsync(Name, Name))!.LastError,
+            test.Cluster.Time.Run(() => test.Jobs.GetStatusAsync(Name, Name))!.Checkpoint,
         ];
-        Assert.All(texts, text => Assert.Matches($"e00017.*{error}", text));
+        Assert.All(texts, text => Assert.Matches($"(?=.*e00017).*{error}", text));
 
         _rows.Refuses = _ => false;
         test.Put("entity/state/logs/e00017", "\n+[\"2\"]");
@@ -94,6 +94,23 @@ public sealed class ProjectionRetryTests
 
         _rows.AssertEqualsStates(test);
         Assert.Empty(test.Summarize().Alerts);
+
+        // The error may quote the state, which may have been erased.
+        Assert.DoesNotContain(test.Keys(""), key => key.Value.ToStringUtf8().Contains(error, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task During_an_outage_the_alert_has_its_error_instead_of_that_of_an_unreadable_state()
+    {
+        await using EntityCluster test = await _rows.StartAsync();
+        test.Put("entity/state/logs/unreadable", "\n+{}");
+        await test.WaitAsync(5);
+
+        _rows.Refuses = _ => true;
+        ProjectedRows.Seed(test, 300);
+        await test.WaitAsync(12);
+
+        Assert.Contains("invalid byte sequence", Assert.Single(test.Summarize().Alerts).Text, StringComparison.Ordinal);
     }
 
     [Fact]

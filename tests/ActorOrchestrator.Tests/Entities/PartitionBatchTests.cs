@@ -15,7 +15,7 @@ public sealed class PartitionBatchTests
     [InlineData(false)]
     public void An_erasure_does_not_share_a_commit_with_a_turn_that_puts_a_ticket(bool isErasureFirst)
     {
-        var turn = new Turn("ann", command: null!, before: null!);
+        var turn = new Turn("ann", command: null!, EntityRecord.None);
         var command = new Envelope(JobAddress.None, "Charge", [], Ask: 0) { TicketKey = "ticket/ann/1" };
         var sending = new TurnChanges(turn) { Commands = [command], Writes = { ["state/ann"] = null } };
         var erasure = new TurnChanges(turn) { ErasedKeys = KeyRange.Prefix("ticket/ann/") };

@@ -171,7 +171,12 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     [LoggerMessage(
         356, LogLevel.Warning, "{Code} The projection {Name} cannot apply {Entity}, and will retry it: {Reason}",
         EventName = "ProjectionStateFailed")]
-    public partial void ProjectionStateFailed(string code, string name, string entity, string reason);
+    public partial void ProjectionStateFailed(string code, string name, string entity, string reason, Exception fault);
+
+    [LoggerMessage(
+        357, LogLevel.Warning, "{Code} A call of the projection {Name} has failed, and will be retried.",
+        EventName = "ProjectionCallFailed")]
+    public partial void ProjectionCallFailed(string code, string name, Exception fault);
 
     [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
     private partial void LogStarted(string job, long token);

@@ -32,7 +32,6 @@ internal sealed class ProjectionFollower : IAsyncDisposable
     private TimeSpan _savedAt;
     private TimeSpan _heartbeatAt;
     private TimeSpan _workedAt;
-    private Exception? _unreportedFault;
     private ProjectionFailure? _sweepFailure;
     private bool _hasMissedChanges;
 
@@ -145,7 +144,11 @@ internal sealed class ProjectionFollower : IAsyncDisposable
             ProjectionOutcome outcome =
                 await _target.ApplyAsync(batch.Ids, _numbering.Offset, Stopping).ConfigureAwait(false);
             _workedAt = Setting.Now;
-            _unreportedFault = outcome.Fault ?? _unreportedFault;
+            if (outcome.Fault is { } fault && batch.Ids.Length > 1)
+            {
+                ReportCall(fault);
+            }
+
             _backlog.Settle(batch, outcome, _workedAt).ForEach(Report);
             await SaveIfDueAsync().ConfigureAwait(false);
         }
@@ -154,12 +157,20 @@ internal sealed class ProjectionFollower : IAsyncDisposable
     private void Report(FailedState state)
     {
         const string Code = "AO-JOB-0346";
-        string entity = $"{_store.Kind}/{state.Id}";
-        string reason = ProjectionFailure.TextOf(state.Fault);
-        _unreportedFault = new JobException(Code, $"{entity} cannot be applied: {reason}", cause: state.Fault);
         if (state.IsFirstFailure && Setting.FailureLines.MayLog(_job.Id, Code, state.Fault))
         {
-            Setting.Telemetry.Jobs.ProjectionStateFailed(Code, _job.Id, entity, reason);
+            string reason = ProjectionFailure.TextOf(state.Fault);
+            string entity = $"{_store.Kind}/{state.Id}";
+            Setting.Telemetry.Jobs.ProjectionStateFailed(Code, _job.Id, entity, reason, state.Fault);
+        }
+    }
+
+    private void ReportCall(Exception fault)
+    {
+        const string Code = "AO-JOB-0339";
+        if (Setting.FailureLines.MayLog(_job.Id, Code, fault))
+        {
+            Setting.Telemetry.Jobs.ProjectionCallFailed(Code, _job.Id, fault);
         }
     }
 
@@ -183,7 +194,7 @@ internal sealed class ProjectionFollower : IAsyncDisposable
 
         _sweepPace.OnFailed(_workedAt);
         _sweepFailure = new ProjectionFailure(ProjectionFailure.TextOf(fault), States: 0, Entities: []);
-        _unreportedFault = fault;
+        ReportCall(fault);
     }
 
     private async Task SaveIfDueAsync()
@@ -212,15 +223,10 @@ internal sealed class ProjectionFollower : IAsyncDisposable
         }
     }
 
-    // A failure is recorded with the next save, because each record is a write to etcd.
+    // An error may quote a state. In the job's history of failures it would outlast an erasure, so only the checkpoint
+    // has it, and only until the state is applied.
     private async Task SaveAsync(bool withHeartbeat)
     {
-        if (_unreportedFault is { } fault)
-        {
-            _job.OnResumed(fault);
-            _unreportedFault = null;
-        }
-
         ProjectionCheckpoint saved = _checkpoint with { Failure = _backlog.DescribeFailure() ?? _sweepFailure };
         Task save = withHeartbeat
             ? _job.SaveAsync(saved.Encode(), new JobChanges { Writes = [_changed.Heartbeat] })

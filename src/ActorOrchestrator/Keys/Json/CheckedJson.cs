@@ -93,8 +93,8 @@ internal sealed class CheckedJson<T>(JsonRole role = JsonRole.Stored, JsonSettin
     {
         ReadOnlySpan<byte> json = Versions.ToCurrent(from, out _);
         T value = Decode(json);
-        ReadVerdict? verdict = Compare(json, value) is { } reading ? new(reading, role, Contracts) : null;
-        return verdict?.FindStrictly() is { } fault ? throw fault : value;
+        var verdict = new ReadVerdict(new JsonReading(json, value!, typeof(T), Contracts), role, Contracts);
+        return verdict.FindStrictly() is { } fault ? throw fault : value;
     }
 
     /// <summary>Reads a value as if no member had been renamed.</summary>

@@ -65,8 +65,10 @@ internal static class ContractCheck
 
         if (contract.Type.IsAbstract)
         {
+            string inferring =
+                contract.Options.InferClosedTypePolymorphism ? "" : " and set InferClosedTypePolymorphism";
             return contract.PolymorphismOptions is null
-                ? $"it is abstract. Make it closed, name its classes with [JsonDerivedType], {OrConvert}"
+                ? $"it is abstract. Make it closed{inferring}, name its classes with [JsonDerivedType], {OrConvert}"
                 : null;
         }
 

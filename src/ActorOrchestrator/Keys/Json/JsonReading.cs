@@ -78,7 +78,9 @@ internal sealed class JsonReading
                 CompareElements(elements, others);
                 break;
             case var _ when !JsonNode.DeepEquals(stored, again) && !IsSameInstant(stored, again) && !Varies(again):
-                Differences.Add(new(DifferenceKind.Changed, stored ?? parent, stored is null ? name : null));
+                Differences.Add(stored is null
+                    ? new(DifferenceKind.Changed, parent, name)
+                    : new(DifferenceKind.Changed, stored) { Again = again });
                 break;
         }
     }
@@ -228,6 +230,9 @@ internal sealed record Difference(
     /// <summary>Whether the writer has said that the member holds no data, in its <see cref="DefaultMembers"/>.
     /// </summary>
     public bool IsListed { get; init; }
+
+    /// <summary>What a changed value has become, if that is known.</summary>
+    public JsonNode? Again { get; init; }
 }
 
 internal enum DifferenceKind

@@ -25,13 +25,9 @@ internal sealed class ObjectShape(JsonTypeInfo contract)
         || (contract.UnmappedMemberHandling ?? contract.Options.UnmappedMemberHandling)
             is JsonUnmappedMemberHandling.Disallow;
 
+    /// <summary>The member that tells objects of the type apart. Any other, such as an author or a product's id, may be
+    /// the same in a new object, which would then inherit the unknown members of an old one.</summary>
     public JsonMember? Id => Array.Find(Members, one => one.Name.Equals("id", StringComparison.OrdinalIgnoreCase));
-
-    /// <summary>The member that tells the elements of a list apart: the one named id, or else the first, if that is a
-    /// text, a <see cref="Guid"/>, or has a name such as orderId. Null if there is none.</summary>
-    public JsonMember? Identity => Id ?? Members.Take(1).FirstOrDefault(first =>
-        first.Property.PropertyType == typeof(string) || first.Property.PropertyType == typeof(Guid)
-        || first.Name.EndsWith("Id", StringComparison.Ordinal));
 
     public JsonMember? Find(string name)
     {

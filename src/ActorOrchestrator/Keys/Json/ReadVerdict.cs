@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Keys.Json;
 
@@ -39,7 +40,7 @@ internal sealed class ReadVerdict(JsonReading reading, JsonRole role, JsonContra
             ?? reading.Differences.Find(one => one.Kind is DifferenceKind.Zeroed or DifferenceKind.Lacking);
         if (mistake is null)
         {
-            return Find();
+            return FindNull() ?? FindMisspelled() ?? Find();
         }
 
         ObjectShape shape = mistake.Owner!.Shape;
@@ -56,6 +57,11 @@ internal sealed class ReadVerdict(JsonReading reading, JsonRole role, JsonContra
     {
         string attribute = $"JsonPropertyName(\"{old}\")";
         ObjectShape shape = missing.Owner!.Shape;
+        if (missing.Owner.Value is IMessage)
+        {
+            return "If the field was renamed, give it its old name again, or add an upgrade.";
+        }
+
         if (shape.Find(old) is { } alias)
         {
             return $"If the member was renamed, mark it with [{attribute}], and the computed {NameOf(alias)} with "
@@ -65,6 +71,18 @@ internal sealed class ReadVerdict(JsonReading reading, JsonRole role, JsonContra
         string target = shape.Find(missing.Member!)!.Property.AssociatedParameter is null ? "" : "property: ";
         return $"If the member was renamed, keep its stored name with [{target}{attribute}].";
     }
+
+    private FormatException? FindNull() => (
+        from owner in reading.Known.Objects
+        from member in owner.Shape.Members
+        where member is { IsRestored: true, Property.IsGetNullable: false } && member.Get(owner.Value) is null
+        select new FormatException($"{owner.Json.GetPath()}.{member.Name} must not be null.")).FirstOrDefault();
+
+    // The person has the file, so here the message may quote a value.
+    private FormatException? FindMisspelled() => reading.Differences.Find(one => one.Again is JsonValue) is { } other
+        ? new FormatException(
+            $"{other.At.GetPath()} would be stored as {other.Again!.ToJsonString()}. If that is right, write it so.")
+        : null;
 
     private FormatException? FindChanged()
     {
@@ -119,6 +137,15 @@ internal sealed class ReadVerdict(JsonReading reading, JsonRole role, JsonContra
             return NeedsOtherVersion(
                 $"{used.At.GetPath()} has the member {used.Member}, which {used.Owner!.Shape.Name} lacks in this "
                 + $"version. Deploy a version that has it. {HowToDeclareRemoval(used.Member!, used.Owner.Shape)}");
+        }
+
+        // In a Protobuf message, a computed member says which field of a oneof is set.
+        if (reading.Differences.Find(one => one is { Kind: DifferenceKind.Computed, Owner.Value: IMessage }
+            && IsUnread(one)) is { } oneof)
+        {
+            return NeedsOtherVersion(
+                $"{oneof.At.GetPath()}.{oneof.Member} names a field that {oneof.Owner!.Shape.Name} lacks in this "
+                + "version. Deploy a version that has it, or add an upgrade.");
         }
 
         // A computed property may depend on the clock. One with a field of its own has only lost its setter.

@@ -23,8 +23,8 @@ internal sealed class UnknownMembers
     private readonly HashSet<DescribedObject> _taken = [];
     private readonly Queue<DescribedObject> _withoutPlace = [];
 
-    // The types of the written objects that may be a changed copy of any stored one.
-    private readonly HashSet<Type> _newTypes = [];
+    // The written objects that may be a changed copy of a stored one from elsewhere. Each is listed without an id too.
+    private readonly HashSet<(Type Type, string? Id)> _new = [];
 
     private UnknownMembers(DescribedJson stored, DescribedJson written)
     {
@@ -49,8 +49,11 @@ internal sealed class UnknownMembers
 
     private static (Type, string) ContentOf(DescribedObject one) => (one.Shape.Contract.Type, one.Json.ToJsonString());
 
-    private static string? ValueOf(DescribedObject? one, JsonMember? member) =>
-        member is null ? null : one!.Json[member.Name]?.ToJsonString();
+    // An object whose id is still empty may get one.
+    private static string? IdOf(DescribedObject? one) =>
+        one?.Shape.Id is { IsRestored: true } id && id.Get(one.Value) is var value and not "" && !id.IsZero(value)
+            ? one.Json[id.Name]?.ToJsonString()
+            : null;
 
     private static void Copy(DescribedObject stored, DescribedObject written)
     {
@@ -76,7 +79,7 @@ internal sealed class UnknownMembers
             DescribedObject? before = _stored.Find(stored);
             bool isSameType = before?.Shape.Contract.Type == own.Shape.Contract.Type;
             bool isRoot = written!.Parent is null;
-            if (isSameType && (isRoot || Equals(ValueOf(before, own.Shape.Id), ValueOf(own, own.Shape.Id))))
+            if (isSameType && (isRoot || Equals(IdOf(before), IdOf(own))))
             {
                 Link(before!, own);
             }
@@ -123,8 +126,6 @@ internal sealed class UnknownMembers
 
             Pair(partner, element);
         }
-
-        static string? IdOf(DescribedObject? one) => ValueOf(one, one?.Shape.Identity);
     }
 
     private void Link(DescribedObject stored, DescribedObject written)
@@ -137,15 +138,17 @@ internal sealed class UnknownMembers
         if (!JsonNode.DeepEquals(stored.Json, written.Json))
         {
             RequireNoOtherSource(written, stored);
-            string? id = ValueOf(written, written.Shape.Identity);
-            if (id is null || !Equals(id, ValueOf(stored, stored.Shape.Identity)))
-            {
-                _newTypes.Add(written.Shape.Contract.Type);
-            }
+            AddNew(written);
         }
 
         Copy(stored, written);
         PairMembers(stored.Json, written.Json);
+    }
+
+    private void AddNew(DescribedObject written)
+    {
+        _new.Add((written.Shape.Contract.Type, IdOf(written)));
+        _new.Add((written.Shape.Contract.Type, Id: null));
     }
 
     private void PairMoved()
@@ -160,7 +163,7 @@ internal sealed class UnknownMembers
             }
             else
             {
-                _newTypes.Add(written.Shape.Contract.Type);
+                AddNew(written);
                 PairMembers(stored: null, written.Json);
             }
         }
@@ -186,7 +189,7 @@ internal sealed class UnknownMembers
         }
 
         bool MayBeChanged(DescribedObject one) =>
-            one.Unknown.Count > 0 && !_taken.Contains(one) && _newTypes.Contains(one.Shape.Contract.Type);
+            one.Unknown.Count > 0 && !_taken.Contains(one) && _new.Contains((one.Shape.Contract.Type, IdOf(one)));
     }
 
     /// <returns>The unknown members of an object and of those inside it, with their places; null if there are none.

@@ -62,40 +62,36 @@ public sealed partial class JsonVersionTests
         $"{{'tenant':'t','runs':1,'parts':[{expected}]}}");
 
     [Theory]
-    [InlineData("[{'sku':'b','n':2},{'sku':'a','n':2}]", "[{'sku':'b','n':2,'x':2},{'sku':'a','n':2,'x':1}]")]
-    [InlineData("[{'sku':'b','n':2}]", "[{'sku':'b','n':2,'x':2}]")]
-    public void A_changed_element_is_known_by_its_first_text_and_never_by_its_place(string written, string expected) =>
-        Assert.Equal(expected, Merge<Line[]>("[{'sku':'a','n':1,'x':1},{'sku':'b','n':1,'x':2}]", written));
+    [InlineData("[{'n':2,'id':8},{'n':2,'id':7}]", "[{'n':2,'id':8,'x':2},{'n':2,'id':7,'x':1}]")]
+    [InlineData("[{'n':2,'id':8},{'n':1,'id':9}]", "[{'n':2,'id':8,'x':2},{'n':1,'id':9}]")]
+    public void A_changed_element_is_known_by_its_id_and_never_by_its_place(string written, string expected) =>
+        Assert.Equal(expected, Merge<Numbered[]>("[{'n':1,'id':7,'x':1},{'n':1,'id':8,'x':2}]", written));
 
     [Theory]
     [InlineData("[{'sku':'z','n':1},{'sku':'b','n':1}]")]
-    [InlineData("[{'sku':'a','n':2},{'sku':'a','n':3}]")]
+    [InlineData("[{'sku':'b','n':1},{'sku':'a','n':3}]")]
     [InlineData("[{'sku':'a','n':1},{'sku':'b','n':1},{'sku':'a','n':1}]")]
-    public void An_element_that_may_have_been_changed_replaced_or_copied_is_refused(string written) =>
+    public void An_element_without_an_id_that_may_have_been_changed_replaced_or_copied_is_refused(string written) =>
         Assert.Throws<UnknownMemberException>(
             () => Merge<Line[]>("[{'sku':'a','n':1,'x':1},{'sku':'b','n':1,'x':2}]", written));
 
     [Fact]
     public void Unknown_members_follow_an_object_that_moves_and_a_swap_is_refused()
     {
-        const string Stored = "{'a':[{'n':1,'sku':'a','x':1}],'b':[]}";
+        const string Stored = "{'a':[{'sku':'a','n':1,'x':1}],'b':[]}";
 
         Assert.Equal(
-            "{'a':[],'b':[{'n':1,'sku':'a','x':1}]}",
-            Merge<Dictionary<string, Counted[]>>(Stored, "{'a':[],'b':[{'n':1,'sku':'a'}]}"));
+            "{'a':[],'b':[{'sku':'a','n':1,'x':1}]}",
+            Merge<Dictionary<string, Line[]>>(Stored, "{'a':[],'b':[{'sku':'a','n':1}]}"));
         Assert.Throws<UnknownMemberException>(
-            () => Merge<Dictionary<string, Counted[]>>(Stored, "{'a':[],'b':[{'n':2,'sku':'a'}]}"));
+            () => Merge<Dictionary<string, Line[]>>(Stored, "{'a':[],'b':[{'sku':'a','n':2}]}"));
         Assert.Throws<UnknownMemberException>(() => Merge<Dictionary<string, Part>>(
             "{'a':{'name':'1','x':1},'b':{'name':'2'}}", "{'a':{'name':'2'},'b':{'name':'1'}}"));
     }
 
     [Fact]
-    public void A_number_names_an_element_only_if_it_is_called_an_id()
-    {
-        Assert.Equal("[{'n':2,'id':7,'x':1}]", Merge<Numbered[]>("[{'n':1,'id':7,'x':1}]", "[{'n':2,'id':7}]"));
-        Assert.Throws<UnknownMemberException>(
-            () => Merge<Counted[]>("[{'n':1,'sku':'a','x':1}]", "[{'n':1,'sku':'b'}]"));
-    }
+    public void An_element_that_may_have_got_its_first_id_is_refused() =>
+        Assert.Throws<UnknownMemberException>(() => Merge<Numbered[]>("[{'n':1,'id':0,'x':1}]", "[{'n':1,'id':7}]"));
 
     [Fact]
     public void An_object_of_an_unknown_type_that_is_read_as_its_base_keeps_its_type() => Assert.Equal(
@@ -218,8 +214,6 @@ public sealed partial class JsonVersionTests
     internal sealed record Line(string Sku, int N);
 
     internal sealed record Numbered(int N, long Id);
-
-    internal sealed record Counted(int N, string Sku);
 
     internal sealed record Tagged(string Name, ImmutableArray<string> Tags);
 

@@ -71,6 +71,16 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    public void A_strict_read_takes_no_null_for_a_text_and_shows_how_to_write_a_value()
+    {
+        Assert.Equal("$.name must not be null.", Fault("{'name':null,'cents':1}"));
+        Assert.StartsWith("$.cents would be stored as 1.", Fault("{'name':'a','cents':'1'}"), StringComparison.Ordinal);
+
+        static string Fault(string json) =>
+            Assert.Throws<FormatException>(() => new CheckedJson<Named>().ReadStrictly(Bytes(json))).Message;
+    }
+
+    [Fact]
     public void Unions_and_closed_hierarchies_need_no_attributes()
     {
         AssertStored<Payment[]>(
@@ -111,6 +121,19 @@ public sealed class RoundTripTests
         Empty parsed = Empty.Parser.ParseFrom(new Int32Value { Value = 1 }.ToByteString());
 
         AssertUnwritable(new Box<Empty>(parsed), "has fields that this version lacks");
+    }
+
+    [Fact]
+    public void A_protobuf_message_with_an_unknown_field_of_a_oneof_is_refused()
+    {
+        string known = Codec.Json<Value>().Encode(Value.ForBool(true)).ToStringUtf8();
+
+        AssertUnreadable<Value>(
+            known.Replace("\"boolValue\":true", "\"cash\":5", StringComparison.Ordinal)
+                .Replace("\"hasBoolValue\":true", "\"hasBoolValue\":false", StringComparison.Ordinal)
+                .Replace("\"BoolValue\"", "\"Cash\"", StringComparison.Ordinal)
+                .Replace("\"@defaults\":[", "\"@defaults\":[\"boolValue\",", StringComparison.Ordinal),
+            "$.kindCase names a field that Value lacks");
     }
 
     [Fact]
@@ -189,6 +212,8 @@ public sealed class RoundTripTests
     {
         public long Gross => Cents * 119 / 100;
     }
+
+    private sealed record Named(string Name, long Cents);
 
     private sealed record Card(long Cents);
 

@@ -29,7 +29,9 @@ internal sealed class ProjectionBacklog
     private readonly RetryPace _newPace = new();
     private readonly RetryPace _halvesPace = new(freeFailures: Halvings);
     private readonly RetryPace _lonePace = new();
-    private string? _lastError;
+
+    // Null once a call has succeeded. Until then it says more than the old error of a lone state.
+    private string? _batchError;
 
     /// <param name="failed">What the previous owner could not apply.</param>
     public ProjectionBacklog(IEnumerable<string> failed)
@@ -113,13 +115,13 @@ internal sealed class ProjectionBacklog
         if (outcome.Fault is { } fault)
         {
             batch.Pace.OnFailed(now);
-            _lastError = ProjectionFailure.TextOf(fault);
             if (sent.Length == 1)
             {
                 alone.Add(SetAside(sent[0], fault, now));
             }
             else
             {
+                _batchError = ProjectionFailure.TextOf(fault);
                 Halve(sent);
             }
         }
@@ -141,7 +143,7 @@ internal sealed class ProjectionBacklog
     {
         string[] named =
             [.. _lone.Where(one => one.Value.Error is not null).Select(one => one.Key).Take(NamedEntities)];
-        string? error = named.Length > 0 ? _lone[named[0]].Error : _lastError;
+        string? error = _batchError ?? named.Select(id => _lone[id].Error).FirstOrDefault();
         return _failed.Count > 0 && error is not null ? new ProjectionFailure(error, _failed.Count, named) : null;
     }
 
@@ -155,6 +157,7 @@ internal sealed class ProjectionBacklog
             _lone.Remove(id);
         }
 
+        _batchError = null;
         _newPace.Reset();
         _halvesPace.Reset();
         _lonePace.Reset();

@@ -59,7 +59,7 @@ internal sealed record ProjectionProgress(long Revision, IReadOnlyList<string> F
 internal sealed record ProjectionRebuild(long SweepBelow, string? After, bool IsListed);
 
 /// <summary>Why a projection is behind.</summary>
-/// <param name="Error">Of the first of the entities, or else of the last call.</param>
+/// <param name="Error">Of the last batch, unless a call has succeeded since; else of the first entity.</param>
 /// <param name="States">How many wait for a retry.</param>
 /// <param name="Entities">Some of those that have failed alone.</param>
 internal sealed record ProjectionFailure(string Error, int States, IReadOnlyList<string> Entities)
