@@ -99,7 +99,7 @@ public sealed class StateStreamTests : IDisposable
     public async Task A_stream_has_the_states_of_one_moment_and_leaves_out_an_entity_with_only_a_reminder()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        string[] ids = PutStates(test, 4_200);
+        string[] ids = PutStates(test, 300);
         test.Put("entity/state/logs/0", "{}\n");
 
         List<EntityChange<List<string>>> read = ReadAll(test, afterFirst: () =>
@@ -117,7 +117,7 @@ public sealed class StateStreamTests : IDisposable
     public async Task A_stream_reads_only_a_few_states_ahead_and_fails_if_their_moment_is_compacted()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        PutStates(test, 65);
+        PutStates(test, 129);
 
         JobException failure = Assert.Throws<JobException>(() => ReadAll(test, afterFirst: () =>
         {
@@ -132,7 +132,7 @@ public sealed class StateStreamTests : IDisposable
     public async Task The_scan_of_a_rewrite_continues_after_a_compaction()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        string[] ids = PutStates(test, 130);
+        string[] ids = PutStates(test, 300);
         IAsyncEnumerator<IEnumerable<StoredState>> pages = new EntityStoreClient(test.Jobs.Inboxes, EntityCluster.Kind)
             .States.ReadPagesAsync(StateScanClient.AnyRevision, default).GetAsyncEnumerator();
         List<string> read = [];

@@ -6,17 +6,13 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities.States;
 
 /// <summary>Reads all states of a kind, in the order of their keys. Thread-safe.</summary>
-/// <remarks>etcd limits a page only by its number of keys, and walks the rest of the range for each page. So the keys
-/// are listed in large pages, and their values are read in ranges of a few keys.</remarks>
 internal sealed class StateScanClient(IEtcdClient etcd, EntityKeys keys)
 {
     /// <summary>Reads each page at the revision that is current then, so no compaction can end the scan.</summary>
     public const long AnyRevision = 0;
 
-    private const int KeysPerList = 4_096;
-
-    // 16 MiB if all have the largest size.
-    private const int StatesPerPage = 64;
+    // etcd limits a page only by its number of keys. These are 32 MiB if all states have the largest size.
+    private const int StatesPerPage = 128;
 
     /// <summary>The current revision of etcd.</summary>
     public async Task<long> ReadRevisionAsync(CancellationToken cancel) =>
@@ -35,22 +31,16 @@ internal sealed class StateScanClient(IEtcdClient etcd, EntityKeys keys)
         long revision, [EnumeratorCancellation] CancellationToken cancel)
     {
         var all = KeyRange.Prefix(keys.Records);
-        var lists = new KeyPageClient(etcd) { Revision = revision };
-        List<KeyValue> listed = [];
+        var pages = new KeyPageClient(etcd) { Revision = revision };
+        List<KeyValue> page = [];
         do
         {
-            ByteString? after = listed.LastOrDefault()?.Key;
-            listed = await GuardedAsync(() => lists.ReadAsync(all, after, KeysPerList, keysOnly: true, cancel))
+            ByteString? after = page.LastOrDefault()?.Key;
+            page = await GuardedAsync(() => pages.ReadAsync(all, after, StatesPerPage, keysOnly: false, cancel))
                 .ConfigureAwait(false);
-            foreach (KeyValue[] some in listed.Chunk(StatesPerPage))
-            {
-                var end = ByteString.CopyFrom([.. some[^1].Key.Span, 0]);
-                var request = new RangeRequest { Key = some[0].Key, RangeEnd = end, Revision = revision };
-                RangeResponse page = await ReadAsync(request, cancel).ConfigureAwait(false);
-                yield return page.Kvs.Select(StateOf).Where(one => one.State is not null);
-            }
+            yield return page.Select(StateOf).Where(one => one.State is not null);
         }
-        while (listed.Count == KeysPerList);
+        while (page.Count == StatesPerPage);
     }
 
     private Task<RangeResponse> ReadAsync(RangeRequest request, CancellationToken cancel) =>
