@@ -73,6 +73,6 @@ internal sealed class ActorReferences
 
         // An actor does not wait for one reply before it sends on, so a repetition would arrive out of order.
         ByteString reply = await _calls.CallOnceAsync(command).ConfigureAwait(false);
-        return reply == StoredReply.None ? null : _calls.ReaderFor(message, _state).Read<object?>(reply);
+        return _calls.ReaderFor(message, _state).Read<object?>(reply);
     }
 }

@@ -139,7 +139,8 @@ internal sealed class EntityBehavior<TState>(
 
             if (turn.Entry.Header!.Callers is not null)
             {
-                turn.Reply = StoredReply.Of(reply, setting.Envelopes);
+                bool lacksReply = typeof(TReply) == typeof(NoReply) && turn.Entry.Header.NeedsReply;
+                turn.Reply = lacksReply ? StoredReply.None : StoredReply.Of(reply, setting.Envelopes);
             }
         }
     }

@@ -49,8 +49,8 @@ internal class EntityClient<TState>(
         string entityId, object command, string? id, DateTimeOffset? deadline, CancellationToken cancel)
     {
         EntityCallClient calls = Own.Calls;
-        ByteString reply =
-            await calls.CallAsync(calls.Pack(entityId, command, deadline), id, cancel).ConfigureAwait(false);
+        Envelope packed = calls.Pack(entityId, command, deadline) with { NeedsReply = true };
+        ByteString reply = await calls.CallAsync(packed, id, cancel).ConfigureAwait(false);
         return calls.ReaderFor(command, typeof(TState)).Read<TReply>(reply);
     }
 

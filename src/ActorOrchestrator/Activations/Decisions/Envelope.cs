@@ -42,6 +42,10 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public string? TicketKey { get; init; }
 
+    /// <inheritdoc cref="Inboxes.MessageHeader.NeedsReply"/>
+    [JsonIgnore]
+    public bool NeedsReply { get; init; }
+
     /// <inheritdoc cref="Inboxes.MessageHeader.Ticket"/>
     [JsonIgnore]
     public string? Ticket { get; init; }

@@ -1,6 +1,5 @@
 using System.Text;
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Entities.Typed;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
@@ -8,9 +7,9 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>The stored reply to a call: empty for null; an equals sign, alone if the handler has no reply, and else
-/// with a line with the value's type, and the value; or a minus sign, a line with the exception's type, and its
-/// message. The reply to an order, and one that release 0.5.0 has stored, is a plus sign and the value. Pure.</summary>
+/// <summary>The stored reply to a call: empty for none; an equals sign, a line with the value's type, and the value; or
+/// a minus sign, a line with the exception's type, and its message. The reply to an order, and one that release 0.5.0
+/// has stored, is a plus sign and the value. Pure.</summary>
 internal static class StoredReply
 {
     private const int MaxErrorLength = 2_000;
@@ -23,7 +22,7 @@ internal static class StoredReply
 
     private static readonly ByteString ErasedFailure = ByteString.CopyFromUtf8("-ao:erased\nIts entity was erased.");
 
-    /// <summary>What a handler without a reply returns.</summary>
+    /// <summary>From a handler without a reply, for a caller that <see cref="MessageHeader.NeedsReply"/>.</summary>
     public static ByteString None { get; } = ByteString.CopyFromUtf8("=");
 
     /// <summary>The failure of a call whose deadline has passed. Its id may run again.</summary>
@@ -61,7 +60,7 @@ internal static class StoredReply
     {
         if (reply is null)
         {
-            return typeof(T) == typeof(NoReply) ? None : ByteString.Empty;
+            return ByteString.Empty;
         }
 
         Type type = typeof(T) == typeof(object) ? reply.GetType() : typeof(T);

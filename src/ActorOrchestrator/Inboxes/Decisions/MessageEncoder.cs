@@ -50,6 +50,7 @@ internal sealed class MessageEncoder(int sender)
             Entity = message.Entity,
             Callers = callers,
             WantsReplyType = callers is not null,
+            NeedsReply = message.NeedsReply,
             KeepsOrder = message.KeepsOrder,
             WindowSeconds = id is null ? null : (int?)message.DuplicateWindow?.TotalSeconds,
             Hold = hold,

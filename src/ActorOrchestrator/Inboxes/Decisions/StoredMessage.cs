@@ -131,6 +131,11 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WantsReplyType { get; init; }
 
+    /// <summary>Whether the caller has named a type of reply. It must then not get null from a handler without one.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsReply { get; init; }
+
     /// <summary>Whether it would undo later commands if it came after them, as a change of a row does. As a dead
     /// letter, it is retried only by its key.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
