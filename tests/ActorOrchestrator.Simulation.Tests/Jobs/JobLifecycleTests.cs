@@ -180,7 +180,7 @@ public sealed class JobLifecycleTests
     [InlineData(
         """{"orders":1,"page":2,"refunds":47}""", """{"orders":3,"page":2,"refunds":47,"@carried":["refunds"]}""",
         null)]
-    [InlineData("""{"orders":1}""", """{"orders":3,"page":0}""", null)]
+    [InlineData("""{"orders":1}""", """{"orders":1}""", "lacks page. If the member is new")]
     [InlineData("""{"orders":1,"lastPage":50}""", """{"orders":1,"lastPage":50}""", "lacks page and has the unknown")]
     public async Task A_checkpoint_keeps_the_members_of_another_version_and_a_renamed_member_is_an_error(
         string before, string after, string? error)
