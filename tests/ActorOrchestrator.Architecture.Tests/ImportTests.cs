@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Architecture.Tests;
 /// </summary>
 public sealed partial class ImportTests
 {
-    [GeneratedRegex(@"^using (?<name>[\w.]+);$", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"^using (?<name>[\w.]+);$", RegexOptions.Multiline)]
     private static partial Regex Import { get; }
 
     [Fact]

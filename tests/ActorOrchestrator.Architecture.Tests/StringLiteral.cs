@@ -32,7 +32,6 @@ internal sealed partial record StringLiteral(string Text, ReadOnlyMemory<char> B
             (\s*\+\s*(?=\$?"(?!"")))?
           )+
         """,
-        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline,
-        10_000)]
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
     private static partial Regex Token { get; }
 }

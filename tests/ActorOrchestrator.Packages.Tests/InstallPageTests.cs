@@ -30,13 +30,13 @@ public sealed partial class InstallPageTests(PackedFeed feed) : IDisposable
 
     private readonly string _root = Directory.CreateTempSubdirectory("ao-install-").FullName;
 
-    [GeneratedRegex("^```bash\n(?<commands>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("^```bash\n(?<commands>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex ShellBlock { get; }
 
-    [GeneratedRegex(@"(?<=^|[\s=<>'""])/(?=\w)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"(?<=^|[\s=<>'""])/(?=\w)")]
     private static partial Regex StartOfAbsolutePath { get; }
 
-    [GeneratedRegex(@"^ExecStart=(?<program>\S+)", RegexOptions.Multiline, 1000)]
+    [GeneratedRegex(@"^ExecStart=(?<program>\S+)", RegexOptions.Multiline)]
     private static partial Regex ExecStart { get; }
 
     [UnixFact]

@@ -41,9 +41,9 @@ internal static partial class Published
     private static string Property(string file, string name) =>
         XDocument.Parse(Checkout.Read(file)).Descendants(name).Single().Value;
 
-    [GeneratedRegex("^```csharp\n(?<code>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("^```csharp\n(?<code>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Code { get; }
 
-    [GeneratedRegex(@"dotnet add package (?<id>[\w.]+)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"dotnet add package (?<id>[\w.]+)", RegexOptions.ExplicitCapture)]
     private static partial Regex Adding { get; }
 }

@@ -101,7 +101,6 @@ internal sealed partial class ReadyToRun(string cache)
         @"^(ao|ActorOrchestrator(\.\w+)*(?<!\.Tests)|Akka(\.(Hosting|Remote|Cluster))?|Google\.Protobuf|MySqlConnector"
             + @"|System\.CommandLine|OpenTelemetry(\.Api)?|Grpc\.(Core\.Api|Net\.Client)|YamlDotNet"
             + @"|xunit\.(assert|core|execution\.dotnet))\.dll$",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Worthwhile { get; }
 }

@@ -27,6 +27,6 @@ internal static partial class UnixLauncher
 
     private static double Number(Group digits) => double.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"(?<minutes>\d+)m(?<seconds>\d+(\.\d+)?)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<minutes>\d+)m(?<seconds>\d+(\.\d+)?)", RegexOptions.ExplicitCapture)]
     private static partial Regex Time { get; }
 }

@@ -39,7 +39,7 @@ internal static class Actors
         }
 
         IEnumerable<SourceFile> own = sources.Where(source => source.Lines.Any(
-            line => Regex.IsMatch(line, $@"\bclass {actor.Name}\b", RegexOptions.None, TimeSpan.FromSeconds(1))));
+            line => Regex.IsMatch(line, $@"\bclass {actor.Name}\b")));
         bool parent = own.Any(source => source.Says("Context.ActorOf("));
         if (parent && actor.GetMethod("SupervisorStrategy", Own, Type.EmptyTypes) is null)
         {

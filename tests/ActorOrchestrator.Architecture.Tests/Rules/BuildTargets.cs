@@ -29,9 +29,9 @@ internal static partial class BuildTargets
             .Where(word => !word.StartsWith('-'));
     }
 
-    [GeneratedRegex(@"^    \[""(?<name>[a-z]+)""\] =", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^    \[""(?<name>[a-z]+)""\] =", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex Target { get; }
 
-    [GeneratedRegex(@"build\.(sh|ps1|cmd)(?<words>( +[a-z-][\w=-]*)+)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"build\.(sh|ps1|cmd)(?<words>( +[a-z-][\w=-]*)+)", RegexOptions.ExplicitCapture)]
     private static partial Regex Call { get; }
 }

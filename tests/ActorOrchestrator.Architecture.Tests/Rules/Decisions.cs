@@ -18,10 +18,9 @@ internal static partial class Decisions
         | \b(Contains|StartsWith|EndsWith|IndexOf|Equals)\(([\w.?!\s]+,)?
         | \{[^{}();]*Code: )\s*\z
         """,
-        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace | RegexOptions.RightToLeft,
-        10_000)]
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace | RegexOptions.RightToLeft)]
     private static partial Regex ComparisonBefore { get; }
 
-    [GeneratedRegex(@"\A\s*(=>|[=!]=|(or|when)\b|\.Equals\()", RegexOptions.ExplicitCapture, 10_000)]
+    [GeneratedRegex(@"\A\s*(=>|[=!]=|(or|when)\b|\.Equals\()", RegexOptions.ExplicitCapture)]
     private static partial Regex ComparisonAfter { get; }
 }

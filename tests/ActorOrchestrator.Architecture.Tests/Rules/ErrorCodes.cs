@@ -109,9 +109,9 @@ internal static partial class ErrorCodes
             && number >= range.First && number <= range.Last);
 
     /// <summary>An argument in angle brackets, in a command of a message.</summary>
-    [GeneratedRegex(@"(?<=[ .""])<[a-z]+>", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<=[ .""])<[a-z]+>", RegexOptions.ExplicitCapture)]
     public static partial Regex Placeholder { get; }
 
-    [GeneratedRegex("AO-[A-Z]{3}-[0-9]{4}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("AO-[A-Z]{3}-[0-9]{4}", RegexOptions.ExplicitCapture)]
     private static partial Regex Code { get; }
 }

@@ -141,19 +141,19 @@ internal static partial class FolderArrows
 
     private static string CodeOf(SourceFile source) => Prose.Replace(string.Join('\n', source.Lines), "");
 
-    [GeneratedRegex("""//.*|"([^"\\\n]|\\.)*["]""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""//.*|"([^"\\\n]|\\.)*["]""", RegexOptions.ExplicitCapture)]
     private static partial Regex Prose { get; }
 
     [GeneratedRegex(
-        @"^(public|internal) ([a-z]+ )+(?<name>[A-Z]\w+)", RegexOptions.ExplicitCapture | RegexOptions.Multiline, 1000)]
+        @"^(public|internal) ([a-z]+ )+(?<name>[A-Z]\w+)", RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Declaration { get; }
 
     // A member may be named like a type. This leaves out those that follow a built-in type, and those of enums.
     [GeneratedRegex(
-        @"(?<!\b(long|int|bool|string|void) )\b[A-Z]\w+\b(?!(?<=\n +\w+),\n)", RegexOptions.ExplicitCapture, 1000)]
+        @"(?<!\b(long|int|bool|string|void) )\b[A-Z]\w+\b(?!(?<=\n +\w+),\n)", RegexOptions.ExplicitCapture)]
     private static partial Regex Name { get; }
 
-    [GeneratedRegex(@"\bI?EtcdClient\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\bI?EtcdClient\b", RegexOptions.ExplicitCapture)]
     private static partial Regex EtcdClientType { get; }
 
     private sealed record Use(SourceFile Source, string Type, SourceFile Home);

@@ -47,7 +47,7 @@ internal static partial class KnowledgeOfAkka
         Pure,
     }
 
-    [GeneratedRegex(@"^\s*(global )?using (static )?(\w+ = )?Akka\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^\s*(global )?using (static )?(\w+ = )?Akka\b", RegexOptions.ExplicitCapture)]
     private static partial Regex UsingAkka { get; }
 
     // Beside hosting: where the core meets the application's own actors and tasks, and what Akka loads by its name.
@@ -57,17 +57,16 @@ internal static partial class KnowledgeOfAkka
             + @"|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
             + @"|/Activations/(JobKind|JobOptions)\.cs$|/I(Entities|Jobs)\.cs$"
             + @"|\.Cluster/\w+/(Etcd(Lease|Arbiter|Discovery|Formation)|OwnerSerializer)\.cs$",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Wires { get; }
 
     // Migrations have tasks of their own: only a type is meant.
     [GeneratedRegex(
-        @"\b(async|await|ValueTask|ILogger)\b|\bTask(?=<| \w+\()", RegexOptions.ExplicitCapture, 1000)]
+        @"\b(async|await|ValueTask|ILogger)\b|\bTask(?=<| \w+\()", RegexOptions.ExplicitCapture)]
     private static partial Regex Impure { get; }
 
     // ActorMessages.cs has the markers by which pure parts say what Akka is to do with a message.
-    [GeneratedRegex(@"(Actor(\.\w+)?|Protocol)\.cs$|^Actor[A-Z]\w+\.cs$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(Actor(\.\w+)?|Protocol)\.cs$|^Actor[A-Z]\w+\.cs$", RegexOptions.ExplicitCapture)]
     private static partial Regex ActorOrProtocol { get; }
 
     // Of the tool, what is written is decided by pure code; the rest talks to servers and people.
@@ -77,8 +76,7 @@ internal static partial class KnowledgeOfAkka
         + @"|(Dashboard|Web)/(Api|Reading|Streaming)/"
         + @"|ChangeCapture(\.Kafka|/(Sources|Sinks|Handlers|Running))/"
         + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running))/)|samples/)",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex StandsAlone { get; }
 
     // The folders that talk to etcd in packages with actors, and three older files that lie in pure folders.
@@ -89,18 +87,16 @@ internal static partial class KnowledgeOfAkka
             + @"|\.Cluster/(Discovering|Downing|Forming|Leasing|Owning)/"
             + @"|/Keys/Snapshots/Snapshot\.Client\.cs|\.Cluster/SharedClient\.cs"
             + @"|\.DataMigration/Workers/RunnerClient\.cs)",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex DoesIo { get; }
 
     // What stays pure in a folder that does I/O. The core's loops also run in the simulation, which has no threads.
     [GeneratedRegex(
         @"((Plan|State|Clock|Position|Schedule|Requests|Endpoints|Backoff|Window|Buffer)\.cs$)|/Hpack/|/Model/Store/"
             + @"|^src/ActorOrchestrator/.*(/Decisions/|Loop(\.\w+)?\.cs$)|/Downing/Split\.cs$",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Decides { get; }
 
-    [GeneratedRegex(@"^I[A-Z]\w+\.cs$|\.Log\.cs$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^I[A-Z]\w+\.cs$|\.Log\.cs$", RegexOptions.ExplicitCapture)]
     private static partial Regex InterfaceOrLog { get; }
 }

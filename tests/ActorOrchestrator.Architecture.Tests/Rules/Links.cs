@@ -36,18 +36,18 @@ internal static partial class Links
     private static string Resolve(string from, string link) =>
         Path.GetRelativePath("/", Path.GetFullPath(link, "/" + Path.GetDirectoryName(from))).Replace('\\', '/');
 
-    [GeneratedRegex(@"\]\((?<to>[^()\s]+)\)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\]\((?<to>[^()\s]+)\)", RegexOptions.ExplicitCapture)]
     private static partial Regex Link { get; }
 
-    [GeneratedRegex(@"^```.*?^```|`[^`\n]*`", RegexOptions.Multiline | RegexOptions.Singleline, 1000)]
+    [GeneratedRegex(@"^```.*?^```|`[^`\n]*`", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Code { get; }
 
-    [GeneratedRegex(@"^```.*?^```", RegexOptions.Multiline | RegexOptions.Singleline, 1000)]
+    [GeneratedRegex(@"^```.*?^```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Fence { get; }
 
-    [GeneratedRegex(@"^#+ (?<text>.+)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^#+ (?<text>.+)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex Heading { get; }
 
-    [GeneratedRegex(@"[^\w -]", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"[^\w -]", RegexOptions.ExplicitCapture)]
     private static partial Regex NotInAnchor { get; }
 }

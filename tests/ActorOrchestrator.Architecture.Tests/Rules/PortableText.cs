@@ -14,7 +14,6 @@ internal static partial class PortableText
     // The home folder in containers of .NET is the same on every machine.
     [GeneratedRegex(
         @"(?<![\w.:/-])(?!/home/app\b)(/(home|root|work|Users|mnt)|[A-Z]:\\Users)[/\\]\w+",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex OfOneMachine { get; }
 }

@@ -17,6 +17,6 @@ internal static partial class QuotedFigures
 
     private static string[] FiguresIn(string text) => [.. Figure.Matches(text).Select(match => match.Value)];
 
-    [GeneratedRegex(@"\d+([.,]\d+)*", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\d+([.,]\d+)*", RegexOptions.ExplicitCapture)]
     private static partial Regex Figure { get; }
 }

@@ -39,10 +39,9 @@ internal static partial class ReferenceTables
     [GeneratedRegex(
         @"(\.Create(Observable)?(Histogram|Counter|Gauge|UpDownCounter)(<\w+>)?\(\s*"""
             + @"|\b(Add|Histogram|Counter|Gauge)\(\s*""(?=actororchestrator\.|etcd_))(?<name>[^""]+)""",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex InstrumentPattern();
 
-    [GeneratedRegex(@"\[LoggerMessage\(\s*(EventId\s*=\s*)?(?<name>\d+)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\[LoggerMessage\(\s*(EventId\s*=\s*)?(?<name>\d+)", RegexOptions.ExplicitCapture)]
     private static partial Regex EventPattern();
 }

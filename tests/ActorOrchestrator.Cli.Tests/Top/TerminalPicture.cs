@@ -80,6 +80,6 @@ internal static partial class TerminalPicture
     };
 
     // An escape sequence, two blanks or more, or words with one blank between them.
-    [GeneratedRegex(@"\e\[(?<codes>[\d;]*)m| {2,}|(?:[^ \e]| (?! ))+", RegexOptions.None, 1_000)]
+    [GeneratedRegex(@"\e\[(?<codes>[\d;]*)m| {2,}|(?:[^ \e]| (?! ))+")]
     private static partial Regex Parts();
 }

@@ -27,7 +27,7 @@ public sealed partial class DmFilesTests : IDisposable
 
     [GeneratedRegex(
         @"(?<pem>dir-placeholer[\w/.-]+)|(?<mode>task-mode-placeholder)|binlog-pos-placeholder-\d|pos-holder",
-        RegexOptions.ExplicitCapture, 10_000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Placeholder { get; }
 
     [Fact]

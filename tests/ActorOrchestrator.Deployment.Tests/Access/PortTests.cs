@@ -15,7 +15,7 @@ public sealed partial class PortTests : IAsyncLifetime
     private readonly SecretFile _secret = new();
     private readonly List<ToolProcess> _processes = [];
 
-    [GeneratedRegex(@"https://[\d.:]+\d", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"https://[\d.:]+\d")]
     private static partial Regex Endpoint { get; }
 
     public Task InitializeAsync() => File.Exists("/proc/net/tcp")

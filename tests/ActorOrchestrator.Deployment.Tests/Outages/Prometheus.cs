@@ -37,13 +37,13 @@ internal sealed partial class Prometheus : IAsyncDisposable
     public static IEnumerable<string> Rules =>
         Name.Matches(Checkout.Read("docs/operate/rules.yaml")).Select(rule => rule.Value);
 
-    [GeneratedRegex("for: [0-9]+m", RegexOptions.None, 1_000)]
+    [GeneratedRegex("for: [0-9]+m")]
     private static partial Regex Duration { get; }
 
-    [GeneratedRegex("> [36]00\n", RegexOptions.None, 1_000)]
+    [GeneratedRegex("> [36]00\n")]
     private static partial Regex Threshold { get; }
 
-    [GeneratedRegex("(?<=- alert: )[A-Za-z]+", RegexOptions.None, 1_000)]
+    [GeneratedRegex("(?<=- alert: )[A-Za-z]+")]
     private static partial Regex Name { get; }
 
     public Task ReadyAsync() => _process.LineAsync(

@@ -15,7 +15,7 @@ public sealed partial class UserTextTests
         "\ud83d", "\udc69",
     ];
 
-    [GeneratedRegex(@"\\(?:x(?<code>0a|5c)|u(?<code>202e|200d|d83d|dc69)|U(?<code>000e0041))", RegexOptions.None, 9000)]
+    [GeneratedRegex(@"\\(?:x(?<code>0a|5c)|u(?<code>202e|200d|d83d|dc69)|U(?<code>000e0041))")]
     private static partial Regex Escapes { get; }
 
     [Theory]

@@ -44,7 +44,7 @@ public sealed partial class GatewayTranscriptTests
 
     // Ids are random in etcd, and snapshots are long.
     [GeneratedRegex(
-        "(?<id>cluster_id|member_id|leader|memberID)\":\"\\d+\"|(?<blob>blob)\":\"[^\"]+\"", RegexOptions.None, 1000)]
+        "(?<id>cluster_id|member_id|leader|memberID)\":\"\\d+\"|(?<blob>blob)\":\"[^\"]+\"")]
     private static partial Regex Ids();
 
     private string Serve(string method, string path, string body)

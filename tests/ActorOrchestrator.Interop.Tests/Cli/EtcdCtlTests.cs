@@ -136,10 +136,10 @@ public sealed partial class EtcdCtlTests
     private static string Masked(string text) => Columns.Replace(
         Different.Replace(LogLine.Replace(text, ""), "#"), " ");
 
-    [GeneratedRegex("[0-9a-f]{10,16}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("[0-9a-f]{10,16}", RegexOptions.ExplicitCapture)]
     private static partial Regex LeaseId { get; }
 
-    [GeneratedRegex(@"^\{""level"":.*$\n?", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^\{""level"":.*$\n?", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex LogLine { get; }
 
     [GeneratedRegex(
@@ -149,9 +149,9 @@ public sealed partial class EtcdCtlTests
         |127\.0\.0\.1:\d+|\b3\.\d+\.\d+\b|[\d.]+\ ?[kM]?B\b|[\d.]+m?s\b|(?<=:\d+,\ )\d+$
         |(?<=false\ \|[\ ]+)\d+\ \|[\ ]+\d+\ \|[\ ]+\d+|(?<=false,\ )\d+,\ \d+,\ \d+
         """,
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace, 1000)]
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Different { get; }
 
-    [GeneratedRegex("[ -]{2,}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("[ -]{2,}", RegexOptions.ExplicitCapture)]
     private static partial Regex Columns { get; }
 }

@@ -23,7 +23,7 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     private ServerProcess First => _founders[0];
 
     [GeneratedRegex(
-        @", [\d.]+, [\d.]+ k?B, (?<leads>\w+), (?<learns>\w+), \d+, \d+, \d+,", RegexOptions.ExplicitCapture, 1000)]
+        @", [\d.]+, [\d.]+ k?B, (?<leads>\w+), (?<learns>\w+), \d+, \d+, \d+,", RegexOptions.ExplicitCapture)]
     private static partial Regex Status { get; }
 
     /// <summary>Runs it on a new cluster.</summary>

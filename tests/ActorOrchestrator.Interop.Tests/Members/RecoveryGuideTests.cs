@@ -16,7 +16,7 @@ public sealed partial class RecoveryGuideTests : IDisposable
 
     private readonly AoShell _ao = new();
 
-    [GeneratedRegex("[0-9a-f]{8,16}", RegexOptions.None, 1000)]
+    [GeneratedRegex("[0-9a-f]{8,16}")]
     private static partial Regex Id { get; }
 
     [Fact]

@@ -61,7 +61,7 @@ internal static class App
         .. from Match match in Regex.Matches(
                cluster.Etcd.History.ToString(),
                $@" {member} \S+ Watch > \{{create_request: \{{key: ""/app/"", .*?start_revision: (?<from>\d+)",
-               RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(5))
+               RegexOptions.ExplicitCapture)
            select long.Parse(match.Groups["from"].Value, System.Globalization.CultureInfo.InvariantCulture),
     ];
 

@@ -96,9 +96,9 @@ internal static partial class OptionDocument
         yield return line;
     }
 
-    [GeneratedRegex(@"\s+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\s+", RegexOptions.ExplicitCapture)]
     private static partial Regex Spaces { get; }
 
-    [GeneratedRegex(@"^(?<number>[\d.]+) (?<unit>\w+)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^(?<number>[\d.]+) (?<unit>\w+)$", RegexOptions.ExplicitCapture)]
     private static partial Regex Unit { get; }
 }

@@ -81,7 +81,7 @@ public sealed class KeySchemaTests
         string pattern = template
             .Replace("{x*}", ".+", StringComparison.Ordinal).Replace("{x}", "[^/]+", StringComparison.Ordinal);
         return System.Text.RegularExpressions.Regex.IsMatch(
-            key, $"^{pattern}$", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1));
+            key, $"^{pattern}$");
     }
 
     private static void Add(KeySchema schema, string template)

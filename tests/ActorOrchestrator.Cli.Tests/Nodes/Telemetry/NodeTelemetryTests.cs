@@ -104,11 +104,10 @@ public sealed partial class NodeTelemetryTests
 
     [GeneratedRegex(
         "^actororchestrator_list_duration_seconds_bucket.*tree=\"job-placer\",le=\"(?<bound>[^\"]+)\"",
-        RegexOptions.ExplicitCapture,
-        1000)]
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Bound { get; }
 
     [GeneratedRegex(
-        @"^\| `(?<name>actororchestrator\.[a-z.]+)` \|", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+        @"^\| `(?<name>actororchestrator\.[a-z.]+)` \|", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex Row { get; }
 }

@@ -220,7 +220,7 @@ internal sealed partial class MergeCluster : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    [GeneratedRegex(@"ao task copy \S+ \W*\w+\W+(?<table>\w+)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"ao task copy \S+ \W*\w+\W+(?<table>\w+)")]
     private static partial Regex CopyAdvice();
 
     private static string LoginOf(LocalServer server) =>

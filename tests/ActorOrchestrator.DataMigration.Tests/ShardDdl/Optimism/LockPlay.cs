@@ -92,8 +92,7 @@ internal sealed class LockPlay
     private static ShardChange Change(TableSchema before, string specifications)
     {
         // A comma within parentheses separates columns and lengths, not specifications.
-        string[] ddls = [.. System.Text.RegularExpressions.Regex.Split(specifications, @", (?=[A-Z]+ )(?![^(]*\))",
-            System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(10))];
+        string[] ddls = [.. System.Text.RegularExpressions.Regex.Split(specifications, @", (?=[A-Z]+ )(?![^(]*\))")];
         var after = ImmutableArray.CreateBuilder<TableSchema>();
         foreach (string ddl in ddls)
         {

@@ -18,7 +18,7 @@ public sealed partial class JsonVersionTests
 {
     private static readonly ICodec<Job>[] Codecs = [Codec.Json<Job>(), Codec.Json(Generated.Default.Job)];
 
-    [GeneratedRegex(@",'@\w+':\[[^]]*]", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@",'@\w+':\[[^]]*]")]
     private static partial Regex Lists { get; }
 
     [Theory]
