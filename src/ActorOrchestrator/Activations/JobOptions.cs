@@ -114,6 +114,9 @@ public class JobOptions
 
     internal TimeSpan? ExplicitDuplicateWindow { get; private set; }
 
+    /// <summary>Only for entities.</summary>
+    internal bool IdCoversBody { get; set; }
+
     /// <summary>Explicit settings were chosen for a backoff of up to a minute, and keep their duration.</summary>
     internal TimeSpan MaxRedeliveryDelay
     {

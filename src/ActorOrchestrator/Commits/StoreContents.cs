@@ -23,7 +23,7 @@ internal sealed class StoreContents(ICommitStore store, string root, TimeProvide
         new(
             "ids",
             "Shorten DuplicateWindow, or raise the quota.",
-            ["seen/", "expiry/", "entity/reply/", "entity/recent/", "entity/long/", "entity/ids/"]),
+            ["seen/", "expiry/", "entity/reply/", "entity/recent/", "entity/long/", "entity/ids/", "entity/prints/"]),
         new("states", "Delete entities or jobs, or raise the quota.", ["entity/state/", "checkpoint/"]),
         new(
             "backlog",

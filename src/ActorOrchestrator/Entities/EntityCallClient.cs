@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Messaging;
 using Google.Protobuf;
 
@@ -70,18 +71,27 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
 
     private OutgoingMessage Encode(Envelope command, string? id, IReadOnlyList<string>? callers)
     {
-        IdHold? hold = RetriedWork.HoldOf(id);
-        TimeSpan? repeatWindow = RetriedWork.RepeatWindowOf(id);
-        bool isCall = callers is not null;
-        if (isCall && repeatWindow is not null)
+        DateTimeOffset now = setting.Time.GetUtcNow();
+        if (id is null)
         {
-            // A handler that is run again needs the reply, or it could never succeed.
-            command = command with { DuplicateWindow = command.DuplicateWindow ?? repeatWindow };
+            return setting.Encoder.Command(command, id, now, Activity.Current, callers);
         }
 
-        OutgoingMessage message = setting.Encoder.Command(
-            command, id, setting.Time.GetUtcNow(), Activity.Current, callers, isCall ? hold : null);
-        return hold is null ? message : message with { Hold = hold };
+        bool isCall = callers is not null;
+        IdHold? hold = RetriedWork.HoldOf(id);
+        Fingerprint fingerprint = kind.Options.IdCoversBody
+            ? Fingerprint.OfBody(id, command.Type, command.Body)
+            : Fingerprint.OfType(id, command.Type);
+        command = command with
+        {
+            DuplicateWindow = command.DuplicateWindow ?? (isCall ? RetriedWork.RepeatWindowOf(id) : null),
+            Fingerprint = fingerprint.Value,
+        };
+        return setting.Encoder.Command(command, id, now, Activity.Current, callers, isCall ? hold : null) with
+        {
+            Hold = hold,
+            KeyWindow = IdRetention.KeyWindowOf(isCall, command.DuplicateWindow),
+        };
     }
 
     private ByteString Successful(ByteString reply, Envelope command)

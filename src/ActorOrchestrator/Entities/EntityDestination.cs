@@ -202,9 +202,6 @@ internal sealed class EntityDestination(ICommitStore store, EntityInboxKeys keys
         public string NameOf(OutgoingMessage command) =>
             InboxKeys.CommandName(EntityInboxKeys.HashOf(command), command.Stamp);
 
-        // The sender of an enqueued command learns of a repetition only from the key.
-        public bool RemembersIdOf(OutgoingMessage message) => message.IsCall;
-
         public Action? Require(
             TxnRequest request, IEnumerable<OutgoingMessage> messages, TxnBatch batch, bool readsGuards)
         {

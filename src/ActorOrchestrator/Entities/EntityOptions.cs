@@ -51,9 +51,15 @@ public sealed class EntityOptions<TState>
     /// 1 second to 30 days.</value>
     public TimeSpan DuplicateWindow
     {
-        get => Jobs.ExplicitDuplicateWindow ?? IdLog.DefaultWindow;
+        get => Jobs.ExplicitDuplicateWindow ?? IdRetention.DefaultWindow;
         set => Jobs.DuplicateWindow = value;
     }
+
+    /// <summary>Whether a command repeats an earlier one with its id only if their bodies are equal too, as with
+    /// HTTP's <c>Idempotency-Key</c>. Otherwise it is refused. The value of the process that has sent the earlier one
+    /// counts.</summary>
+    /// <value>The default is false: only their types must be equal, so a repetition may have a later timestamp.</value>
+    public bool IdCoversBody { get => Jobs.IdCoversBody; set => Jobs.IdCoversBody = value; }
 
     /// <inheritdoc cref="JobOptions.MaxDeliveries"/>
     public int MaxDeliveries { get => Jobs.MaxDeliveries; set => Jobs.MaxDeliveries = value; }

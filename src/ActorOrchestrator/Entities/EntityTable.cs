@@ -436,6 +436,14 @@ internal sealed class EntityTable(
             return;
         }
 
+        if (command.IsIdTaken)
+        {
+            // Its sender has gone on, so a dead letter and its alert are the only way to tell.
+            string reason = StoredReply.WhyIdIsTaken(turn.Entry.Header!.Type, turn.Entry.Id);
+            Turns.Fail(entity, turn, new PermanentFailureException(reason));
+            return;
+        }
+
         if (planner.TryWithoutActor(turn) is { } changes)
         {
             Finish(entity, changes);

@@ -84,8 +84,12 @@ internal sealed class PartitionReader(PartitionContext context)
         }
 
         var ids = new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
-        await Task.WhenAll(ReadAllAsync(ids.Keys.Pages, ids.LoadPage), ReadAllAsync(ids.Keys.Chunks, ids.LoadChunk))
-            .ConfigureAwait(false);
+        foreach (KeyRange range in ids.Ranges)
+        {
+            await ReadAllAsync(range, ids.Load).ConfigureAwait(false);
+        }
+
+        ids.EndLoading();
         return new StoredPartition(
             read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), ids);
     }

@@ -10,12 +10,12 @@ namespace ActorOrchestrator.Entities;
 internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, TurnPlanner planner)
 {
     private readonly Queue<Dictionary<string, ByteString?>> _answers = new();
-    private readonly Dictionary<EntityCommand, KnownId> _reading = [];
+    private readonly Dictionary<EntityCommand, ReplyLocation> _reading = [];
     private int _committing;
 
     /// <param name="isNew">Ids reach the chunks only while no repetition waits, so only a new command can be there.
     /// </param>
-    /// <returns>False if the command must run.</returns>
+    /// <returns>False if the command needs a turn.</returns>
     public bool TryAnswer(EntityCommand command, bool isNew)
     {
         if (Find(command, isNew) is not { } known)
@@ -23,15 +23,29 @@ internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, Turn
             return false;
         }
 
-        context.Telemetry.CountCommand(context.Kind, "duplicate");
-        if (command.Entry.Header!.Callers is null || known == KnownId.WithoutReply)
+        MessageHeader header = command.Entry.Header!;
+        bool isRepetition = command.Matches(known.Fingerprint);
+        if (!isRepetition && header.Callers is null)
         {
-            Answer(command, StoredReply.Expired(command.Entry.Header));
-            return true;
+            command.IsIdTaken = true;
+            return false;
         }
 
-        _reading.Add(command, known);
-        context.Then(context.RetryAsync(() => ReadReplyAsync(known)), reply => OnRead(command, reply));
+        context.Telemetry.CountCommand(context.Kind, isRepetition ? "duplicate" : "refused");
+        if (!isRepetition)
+        {
+            Answer(command, StoredReply.IdTaken);
+        }
+        else if (header.Callers is not null && known.Reply is { } location)
+        {
+            _reading.Add(command, location);
+            context.Then(context.RetryAsync(() => ReadReplyAsync(location)), reply => OnRead(command, reply));
+        }
+        else
+        {
+            Answer(command, StoredReply.Expired(header));
+        }
+
         return true;
     }
 
@@ -73,10 +87,10 @@ internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, Turn
             return null;
         }
 
-        return ids.FindRecent(id, sentAt) ?? (isNew && ids.HasInChunks(id, sentAt) ? KnownId.WithoutReply : null);
+        return ids.FindRecent(id, sentAt) ?? (isNew ? ids.FindInChunks(id, sentAt) : null);
     }
 
-    private async Task<ByteString?> ReadReplyAsync(KnownId known)
+    private async Task<ByteString?> ReadReplyAsync(ReplyLocation known)
     {
         KeyValue? page = await context.Setting.Reads.GetAsync(ids.Keys.Page(known.Until, known.Page))
             .ConfigureAwait(false);
@@ -100,7 +114,9 @@ internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, Turn
             return;
         }
 
-        Answer(command, reply ?? StoredReply.Expired(command.Entry.Header!));
+        // The reply is empty if the command was enqueued at first. That of a call with an id never is.
+        bool hasNoReply = reply is null || (reply.IsEmpty && command.IdHash is not null);
+        Answer(command, hasNoReply ? StoredReply.Expired(command.Entry.Header!) : reply!);
     }
 
     private void Answer(EntityCommand command, ByteString reply)

@@ -24,9 +24,7 @@ internal sealed record RunningTurn(object Owner, OrchestratorSetting Setting, st
     public IdHold? Hold =>
         HasEnded ? null : Turn.Entry.Header!.Hold ?? new EntityKeys(Setting.Entities.Keys, Kind).HoldOf(Turn.Entry);
 
-    public TimeSpan? RepeatWindow => !HasEnded && Turn.Entry.Header is { Callers: not null, Id: not null } call
-        ? TimeSpan.FromSeconds(Math.Max(call.WindowSeconds ?? 0, IdLog.DefaultWindow.TotalSeconds))
-        : null;
+    public TimeSpan? RepeatWindow => HasEnded ? null : IdRetention.RepeatWindowOf(Turn.Entry.Header!);
 
     private string Address => $"{Setting.Root}{Kind}/{Turn.Entity}";
 

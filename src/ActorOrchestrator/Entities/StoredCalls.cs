@@ -72,8 +72,7 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
                 // A reply that this read misses comes through a watch that is live by now.
                 bool isLive = !isWatchLost && watcher.Phase is WatchPhase.Live;
                 Found found = await TryReadAsync(call, isNew).WaitAsync(cancel).ConfigureAwait(false);
-                bool isReleased =
-                    !isNew && call.FailedEntry is null && found.Reply is [(byte)RememberedId.Released, ..];
+                bool isReleased = !isNew && found.Reply is not null && StoredReply.IsFailure(found.Reply);
                 if (isReleased || found.IsKeyGone)
                 {
                     call = call with { FailedEntry = found.Entry };

@@ -344,11 +344,10 @@ internal sealed class EnqueueClient(
 
         public RememberedId RememberedFrom(DateTimeOffset now)
         {
-            // Unless the key is all that remembers an id, it must only outlast the repetitions of one request.
-            bool isOnlyMemory = Message.Id is not null && !Target!.RemembersIdOf(Message);
-            TimeSpan window = Options.ExplicitDuplicateWindow ?? Message.RepeatWindow ?? Options.DuplicateWindow;
-            DateTimeOffset end = isOnlyMemory ? now + window : now;
-            return new RememberedId(Message.To, SeenName, Entry, end.ToUnixTimeSeconds() + RememberedId.SlackSeconds)
+            // Whatever its window, the key must outlast the repetitions of one request.
+            TimeSpan window = Message.Id is null ? TimeSpan.Zero : Message.KeyWindow ?? Options.DuplicateWindow;
+            long end = (now + window).ToUnixTimeSeconds() + RememberedId.SlackSeconds;
+            return new RememberedId(Message.To, SeenName, Entry, end)
             {
                 Hold = Message.Hold,
             };

@@ -35,9 +35,6 @@ internal interface IInboxTarget
     /// <summary>The name of the command's entry.</summary>
     string NameOf(OutgoingMessage command);
 
-    /// <summary>Whether the receiver remembers the id of this message itself, so that its key need not last.</summary>
-    bool RemembersIdOf(OutgoingMessage message);
-
     /// <summary>Adds the guards under which it takes these messages.</summary>
     /// <param name="batch">That the transaction goes into.</param>
     /// <param name="readsGuards">Whether a failure must show which guard has failed, and not only the usual one.

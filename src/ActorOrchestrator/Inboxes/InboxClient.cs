@@ -54,7 +54,8 @@ internal sealed class InboxClient(
     public Task<bool> EnqueueAsync(Envelope command, string? id, JobOptions options, CancellationToken cancel)
     {
         OutgoingMessage message = encoder.Command(command, id, time.GetUtcNow(), System.Diagnostics.Activity.Current);
-        message = message with { Hold = RetriedWork.HoldOf(id), RepeatWindow = RetriedWork.RepeatWindowOf(id) };
+        TimeSpan? window = options.ExplicitDuplicateWindow ?? RetriedWork.RepeatWindowOf(id);
+        message = message with { Hold = RetriedWork.HoldOf(id), KeyWindow = window };
         return sender.SendAsync(message, options, revived: null, cancel);
     }
 

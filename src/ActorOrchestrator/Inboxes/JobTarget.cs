@@ -30,8 +30,6 @@ internal sealed class JobTarget(InboxGate gate, InboxDemand prepared, InboxTail?
 
     public string NameOf(OutgoingMessage command) => InboxKeys.CommandName(tail!.Segment, command.Stamp);
 
-    public bool RemembersIdOf(OutgoingMessage message) => false;
-
     /// <summary>Requires that the job is as it was seen, so its deletion has not begun since, and that its segment is
     /// still open. So all commands of a segment are committed before those of the next one.</summary>
     public Action? Require(TxnRequest request, IEnumerable<OutgoingMessage> messages, TxnBatch batch, bool readsGuards)

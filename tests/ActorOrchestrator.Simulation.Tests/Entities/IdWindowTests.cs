@@ -52,7 +52,7 @@ public sealed class IdWindowTests
     }
 
     [Fact]
-    public async Task Ids_without_replies_take_less_than_twelve_bytes_and_are_all_known_to_the_next_owner()
+    public async Task Ids_without_replies_take_about_twelve_bytes_and_are_all_known_to_the_next_owner()
     {
         const int Ids = IdChunk.Capacity + 500;
         await using EntityCluster test = await EntityCluster.StartAsync();
@@ -63,7 +63,7 @@ public sealed class IdWindowTests
         await test.Cluster.RestartAsync(test.Cluster.Members[0]);
         await test.WaitAsync(30);
 
-        Assert.InRange(KeysOfIds(test).Sum(key => key.CalculateSize()), 10 * Ids, 11 * Ids);
+        Assert.InRange(KeysOfIds(test).Sum(key => key.CalculateSize()), 12 * Ids, 13 * Ids);
         Assert.All(
             CallAll(), call => Assert.Equal("AO-JOB-0324", (call.Exception?.InnerException as JobException)?.Code));
 
@@ -211,7 +211,8 @@ public sealed class IdWindowTests
 
     private static KeyValue[] KeysOfIds(EntityCluster test)
     {
-        string[] folders = ["seen/", "expiry/", "entity/reply/", "entity/recent/", "entity/long/", "entity/ids/"];
+        string[] folders =
+            ["seen/", "expiry/", "entity/reply/", "entity/recent/", "entity/long/", "entity/ids/", "entity/prints/"];
         return [.. folders.SelectMany(test.Keys)];
     }
 

@@ -26,6 +26,11 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public TimeSpan? DuplicateWindow { get; init; }
 
+    /// <summary>Tells a command to an entity from others with its id; 0 for none. It is part of the stamp, so the key
+    /// of the id has it too.</summary>
+    [JsonIgnore]
+    public ushort Fingerprint { get; init; }
+
     /// <inheritdoc cref="Inboxes.MessageHeader.KeepsOrder"/>
     [JsonIgnore]
     public bool KeepsOrder { get; init; }

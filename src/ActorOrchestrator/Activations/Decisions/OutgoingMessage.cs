@@ -32,12 +32,13 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <summary>Null unless it has an id, and its sender may be retried.</summary>
     public IdHold? Hold { get; init; }
 
-    /// <inheritdoc cref="IRetriedWork.RepeatWindow"/>
-    public TimeSpan? RepeatWindow { get; init; }
+    /// <summary>For how long the key of its id stays at least; null for the window of its receiver's kind.
+    /// </summary>
+    public TimeSpan? KeyWindow { get; init; }
 
     /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
     public bool IsCall { get; init; }
 
-    /// <summary>The entry of an earlier call with its id, which has failed and released the id.</summary>
+    /// <summary>The entry of an earlier command with its id, which has failed.</summary>
     public string? FailedEntry { get; init; }
 }

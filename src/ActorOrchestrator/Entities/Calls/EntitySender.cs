@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
@@ -93,10 +94,9 @@ internal sealed class EntitySender(
 
         private async Task StoreAsync(Action onSettled)
         {
-            // A process that was frozen must not store a call whose direct attempt the owner may have forgotten.
             TimeSpan now = sender.Setting.Now;
-            TimeSpan window = TurnPlanner.ReplyWindowOf(Message.Id is not null, kind.Options.ExplicitDuplicateWindow);
-            if (now - SentAt > (window + TimeSpan.FromSeconds(RememberedId.SlackSeconds)) / 2)
+            TimeSpan? window = Message.Id is null ? null : kind.Options.ExplicitDuplicateWindow;
+            if (now - SentAt is { } age && !IdRetention.MayStoreCopy(age, window))
             {
                 onSettled();
                 Done.SetException(Unknown("AO-JOB-0322", "This process was paused during the call.", cause: null));

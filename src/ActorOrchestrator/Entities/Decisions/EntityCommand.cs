@@ -13,6 +13,7 @@ internal sealed class EntityCommand(StoredMessage entry)
 
     private IdHash? _idHash;
     private IdHash? _stampHash;
+    private Fingerprint? _ofBody;
 
     public StoredMessage Entry { get; set; } = entry;
 
@@ -39,11 +40,27 @@ internal sealed class EntityCommand(StoredMessage entry)
     /// <summary>Null unless it is a call.</summary>
     public IdHash? StampHash => Entry.Header?.Callers is null ? null : _stampHash ??= Ids.IdHash.OfStamp(Entry.Stamp);
 
+    /// <summary>What is remembered with its id. A dead letter that is retried and a command of release 0.6.0 have none
+    /// in their stamps.</summary>
+    public Fingerprint Fingerprint =>
+        new Fingerprint(InboxKeys.FingerprintOf(Entry.Name)) is { IsKnown: true } stamped ? stamped : OfType;
+
+    /// <summary>Set if it was enqueued, and a different command has used its id.</summary>
+    public bool IsIdTaken { get; set; }
+
+    private Fingerprint OfType => Fingerprint.OfType(Entry.Id, Entry.Header!.Type);
+
+    private Fingerprint OfBody => _ofBody ??= Fingerprint.OfBody(Entry.Id, Entry.Header!.Type, Entry.Body);
+
+    /// <summary>Whether it is the same command as an earlier one with its id, as far as that can be known.</summary>
+    public bool Matches(Fingerprint earlier) => !earlier.IsKnown || earlier == (earlier.CoversBody ? OfBody : OfType);
+
     public bool Repeats(EntityCommand other) =>
         IdHash is { } id ? id == other.IdHash : Entry.Name.Equals(other.Entry.Name, StringComparison.Ordinal);
 
     public void DropBody()
     {
+        _ofBody = IdHash is null ? null : OfBody;
         Entry = new StoredMessage(Entry.Name, ByteString.CopyFrom(Entry.Value.Span[..^BodyLength]));
         LacksBody = true;
     }

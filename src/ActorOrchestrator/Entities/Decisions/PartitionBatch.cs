@@ -49,7 +49,7 @@ internal sealed class PartitionBatch(IdLog ids, DateTimeOffset now)
     public bool TryAdd(TurnChanges turn)
     {
         bool isSeparate = !IsEmpty && (turn.CommitsAlone || Turns is [{ CommitsAlone: true }] || MayOverlap(turn));
-        long until = turn.Handled is null ? 0 : IdLog.EndOf(turn.ReplyWindow, now);
+        long until = turn.Handled is null ? 0 : turn.Retention.GenerationAt(now, turn.HandledSentAt);
         int idOperations = 0;
         if (turn.Handled is { Reply: { } reply })
         {

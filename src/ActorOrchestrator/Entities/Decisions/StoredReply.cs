@@ -8,15 +8,16 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>The stored reply to a call: empty for none; an equals sign, a line with the value's type, and the value; or
-/// a minus sign, a line with the exception's type, and its message. The reply to an order, and one that release 0.5.0
-/// has stored, is a plus sign and the value. Pure.</summary>
+/// an exclamation mark, a line with the exception's type, and its message. The reply to an order, and one that release
+/// 0.5.0 has stored, is a plus sign and the value. Pure.</summary>
+/// <remarks>Release 0.6.0 begins some failures with a minus sign, and keeps those under the id.</remarks>
 internal static class StoredReply
 {
     private const int MaxErrorLength = 2_000;
     private const string DeadlineType = "ao:deadline";
 
     private static readonly byte[] UnknownMember =
-        Encoding.UTF8.GetBytes($"{RememberedId.Released}{typeof(UnknownMemberException).FullName}\n");
+        Encoding.UTF8.GetBytes($"!{typeof(UnknownMemberException).FullName}\n");
 
     private static readonly ByteString ExpiredReply = ByteString.CopyFromUtf8("=ao:expired\n");
 
@@ -25,9 +26,16 @@ internal static class StoredReply
     /// <summary>From a handler without a reply, for a caller that <see cref="MessageHeader.NeedsReply"/>.</summary>
     public static ByteString None { get; } = ByteString.CopyFromUtf8("=");
 
-    /// <summary>The failure of a call whose deadline has passed. Its id may run again.</summary>
+    /// <summary>The failure of a call whose deadline has passed.</summary>
     public static ByteString DeadlinePassed { get; } =
-        ByteString.CopyFromUtf8($"{RememberedId.Released}{DeadlineType}\nIts deadline has passed.");
+        ByteString.CopyFromUtf8($"!{DeadlineType}\nIts deadline has passed.");
+
+    /// <summary>For a call whose id another command has used. It lacks the line of <see cref="WithCommand"/>, so a
+    /// caller of release 0.6.0 understands it too.</summary>
+    public static ByteString IdTaken { get; } = ByteString.CopyFromUtf8("!ao:id-taken");
+
+    /// <summary>Stored for an enqueued command that was given up, so that its id is free again.</summary>
+    public static ByteString GivenUp { get; } = ByteString.CopyFromUtf8("!ao:given-up");
 
     /// <summary>The reply to an import whose entity has that very state already.</summary>
     public static ByteString SameState { get; } = ByteString.CopyFromUtf8("+same");
@@ -35,7 +43,7 @@ internal static class StoredReply
     /// <summary>Says only whether the call was applied.</summary>
     public static ByteString Erased(ByteString reply)
     {
-        bool hasNoData = reply.IsEmpty || reply == None
+        bool hasNoData = reply.IsEmpty || reply == None || reply == IdTaken || reply == GivenUp
             || reply == OfOrder(hasChanged: true) || reply == OfOrder(hasChanged: false);
         if (hasNoData)
         {
@@ -49,9 +57,7 @@ internal static class StoredReply
     public static ByteString Expired(MessageHeader call) =>
         call.Id is null ? ExpiredReply : WithCommand(ExpiredReply, call.Type);
 
-    public static bool IsFailure(ByteString reply) => reply.Span is [(byte)'-', ..] || ReleasesId(reply);
-
-    public static bool ReleasesId(ByteString reply) => reply.Span is [(byte)RememberedId.Released, ..];
+    public static bool IsFailure(ByteString reply) => reply.Span is [(byte)'!' or (byte)'-', ..];
 
     public static bool IsExpired(ByteString reply) => reply == ExpiredReply;
 
@@ -76,16 +82,15 @@ internal static class StoredReply
 
     public static ByteString OfOrder(bool hasChanged) => ByteString.CopyFromUtf8(hasChanged ? "+true" : "+false");
 
-    /// <param name="isFinal">If not, <see cref="RememberedId.Released"/> replaces the minus sign.</param>
-    public static ByteString OfFailure(Exception fault, bool isFinal) => ByteString.CopyFromUtf8(
-        $"{(isFinal ? '-' : RememberedId.Released)}{fault.GetType().FullName}\n"
-        + ErrorText.Shorten(ErrorText.MessageOf(fault), MaxErrorLength));
+    public static ByteString OfFailure(Exception fault) => ByteString.CopyFromUtf8(
+        $"!{fault.GetType().FullName}\n{ErrorText.Shorten(ErrorText.MessageOf(fault), MaxErrorLength)}");
 
-    /// <summary>The reply to a call with an id ends with a line that has the command's type.</summary>
+    /// <summary>The reply to a call with an id ends with a line that has the command's type. Release 0.6.0 requires
+    /// that line, and it is all that tells which command has used an id of that release.</summary>
     public static ByteString WithCommand(ByteString reply, string type) =>
         ByteString.CopyFrom([.. reply.Span, .. Encoding.UTF8.GetBytes($"\n{type}")]);
 
-    /// <exception cref="JobException">It is the reply to a command of another type.</exception>
+    /// <exception cref="JobException">It is the reply to another command.</exception>
     public static ByteString WithoutCommand(ByteString reply, string type, string id)
     {
         if (reply == ExpiredReply || reply == ErasedFailure)
@@ -94,11 +99,14 @@ internal static class StoredReply
         }
 
         byte[] end = Encoding.UTF8.GetBytes($"\n{type}");
-        return reply.Span.EndsWith(end) ? ByteString.CopyFrom(reply.Span[..^end.Length]) : throw new JobException(
-            "AO-JOB-0321",
-            $"{type} was not applied, because another command has used the id {id} for this entity: one of another "
-                    + "type, or one that was enqueued.");
+        return reply.Span.EndsWith(end)
+            ? ByteString.CopyFrom(reply.Span[..^end.Length])
+            : throw new JobException(JobException.NotDeliveredCode, WhyIdIsTaken(type, id));
     }
+
+    public static string WhyIdIsTaken(string type, string id) =>
+        $"{type} was not applied, because a different command to this entity has used the id {id}. Give each command "
+        + "its own id.";
 
     /// <exception cref="JobException">The call has failed.</exception>
     public static void RequireSuccess(ByteString reply, string entity)

@@ -51,7 +51,10 @@ internal sealed class TurnChanges(Turn turn)
     public HandledId? Handled { get; set; }
 
     /// <summary>Of <see cref="Handled"/>.</summary>
-    public TimeSpan ReplyWindow { get; set; }
+    public IdRetention Retention { get; set; }
+
+    /// <summary>When the command of <see cref="Handled"/> was sent.</summary>
+    public DateTimeOffset HandledSentAt { get; set; }
 
     /// <summary>Sent after the commit. Null unless the command is a direct call.</summary>
     public (DirectCaller Caller, ByteString Reply)? DirectReply { get; set; }

@@ -11,14 +11,6 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     // With the largest state and reply, a turn then still fits beside the other parts of a request.
     private const int MaxMessageBytes = 192 * 1024;
 
-    // A call without an id need only be recognized when its caller stores it after a direct attempt.
-    private static readonly TimeSpan AttemptWindow = TimeSpan.FromMinutes(2);
-
-    /// <summary>For how long the result of a call is kept.</summary>
-    /// <param name="explicitWindow">The caller's <c>DuplicateWindow</c>; null for the default.</param>
-    public static TimeSpan ReplyWindowOf(bool hasId, TimeSpan? explicitWindow) =>
-        hasId ? explicitWindow ?? IdLog.DefaultReplyWindow : AttemptWindow;
-
     /// <exception cref="JobException">The turn exceeds a limit.</exception>
     public TurnChanges Succeed(Turn turn)
     {
@@ -112,7 +104,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     {
         TurnChanges changes = Answer(order, hasChanged: true);
         changes.Discarded = command;
-        ByteString failure = FailureOf(command.Entry, new JobException("AO-JOB-0321", reason), isRefusal: true);
+        ByteString failure = StoredReply.OfFailure(new JobException("AO-JOB-0321", reason));
         Withdraw(changes, command, failure);
         return changes;
     }
@@ -126,8 +118,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     public TurnChanges WithdrawForErasure(Turn turn)
     {
         const string Reason = "Its entity was erased.";
-        TurnChanges changes =
-            GiveUp(turn, Reason, FailureOf(turn.Entry, new JobException("AO-JOB-0326", Reason), isRefusal: true));
+        TurnChanges changes = GiveUp(turn, Reason, StoredReply.OfFailure(new JobException("AO-JOB-0326", Reason)));
 
         // A notice arrives long after the erasure, and its body must leave the history too.
         changes.Writes[keys.ErasureMark(partition)] = ByteString.Empty;
@@ -159,8 +150,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (entry.Header is { Callers: not null })
         {
             changes.IsFailedCall = true;
-            bool isRefusal = turn.HasHandlerThrown && !IsOutOfMemory(fault);
-            Acknowledge(changes, turn.Command, FailureOf(entry, fault, isRefusal));
+            Acknowledge(changes, turn.Command, StoredReply.OfFailure(fault));
             return changes;
         }
 
@@ -173,7 +163,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (Redelivery.IsDeadLetter(next) && entry.Header?.OnFailure is not null)
         {
             // Its sender compensates for it, so no operator may retry it afterwards.
-            return GiveUp(turn, next.Header!.Error!, FailureOf(entry, fault, isRefusal: true));
+            return GiveUp(turn, next.Header!.Error!, StoredReply.OfFailure(fault));
         }
 
         changes.Failed = next;
@@ -204,14 +194,6 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
 
         return changes;
     }
-
-    // A handler that is retried cannot choose another id for its call, so it would get the same failure each time.
-    private static ByteString FailureOf(StoredMessage call, Exception fault, bool isRefusal) =>
-        StoredReply.OfFailure(fault, isFinal: isRefusal && call.Header?.Callers is []);
-
-    // It says nothing about the command, so a repetition of the id must run again.
-    private static bool IsOutOfMemory(Exception? fault) =>
-        fault is not null && (fault is OutOfMemoryException || IsOutOfMemory(fault.InnerException));
 
     private static void RequireLimits(Turn turn, int reminders)
     {
@@ -315,26 +297,21 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private static void Remember(TurnChanges changes, EntityCommand command, ByteString reply)
     {
         MessageHeader header = command.Entry.Header!;
-        TimeSpan? explicitWindow = header.WindowSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         uint tag = HandledId.TagOf(InboxKeys.NumberOf(command.Entry.Name));
+        changes.HandledSentAt = header.StoredAt;
 
-        // A call that has failed has changed nothing. Once its reply is gone, it may run again.
-        bool outlastsReply = explicitWindow is null && !StoredReply.IsFailure(reply);
-        if (command.IdHash is { } id && header.Callers is not null && !StoredReply.ReleasesId(reply))
+        // A command that has failed has changed nothing, so it does not use up its id.
+        if (command.IdHash is { } id && !StoredReply.IsFailure(reply))
         {
-            changes.Handled = new HandledId(id, tag, reply, outlastsReply);
-            changes.ReplyWindow = ReplyWindowOf(hasId: true, explicitWindow);
+            changes.Retention = IdRetention.OfId(IdRetention.WindowOf(header));
+            ByteString kept = header.Callers is null ? ByteString.Empty : reply;
+            changes.Handled =
+                new HandledId(id, tag, kept, changes.Retention.OutlastsReply) { Fingerprint = command.Fingerprint };
         }
-        else if (header.Callers is not null)
+        else if (command.StampHash is { } stamp)
         {
-            changes.Handled = new HandledId(command.StampHash!.Value, tag, reply, OutlastsReply: false);
-            changes.ReplyWindow = ReplyWindowOf(header.Id is not null, explicitWindow);
-        }
-        else if (command.IdHash is { } enqueued && outlastsReply)
-        {
-            // With an explicit window, the key that its sender has stored lasts for all of it.
-            changes.Handled = new HandledId(enqueued, tag, ByteString.Empty, OutlastsReply: true);
-            changes.ReplyWindow = IdLog.DefaultReplyWindow;
+            changes.Retention = IdRetention.OfAttempt;
+            changes.Handled = new HandledId(stamp, tag, reply, changes.Retention.OutlastsReply);
         }
     }
 
@@ -349,6 +326,10 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (entry.Header!.Callers is not null)
         {
             writes[keys.Inbox.Reply(entry.Stamp)] = reply;
+        }
+        else if (entry.Header is { Id: not null, Reminder: null } && StoredReply.IsFailure(reply))
+        {
+            writes[keys.Inbox.Reply(entry.Stamp)] = StoredReply.GivenUp; // It expires with the key of the id.
         }
     }
 

@@ -68,8 +68,20 @@ internal class InboxKeys(string root, string folder = "")
 
     /// <summary>A stamp ends with the weight, so that the entry's name alone tells its <see cref="WeightMarker"/>.
     /// </summary>
-    public static string Stamp(long ticks, int sender, int weight) =>
-        string.Create(CultureInfo.InvariantCulture, $"{ticks:x16}{sender:x8}-{weight}");
+    /// <param name="fingerprint">See <see cref="Envelope.Fingerprint"/>.</param>
+    public static string Stamp(long ticks, int sender, int weight, ushort fingerprint = 0) => fingerprint == 0
+        ? string.Create(CultureInfo.InvariantCulture, $"{ticks:x16}{sender:x8}-{weight}")
+        : string.Create(CultureInfo.InvariantCulture, $"{ticks:x16}{sender:x8}{fingerprint:x4}-{weight}");
+
+    /// <returns>0 if the stamp of the entry has none.</returns>
+    public static ushort FingerprintOf(string name)
+    {
+        ReadOnlySpan<char> stamp = name.AsSpan(name.LastIndexOf('/') + 1);
+        return stamp.IndexOf('-') == 28
+            && ushort.TryParse(stamp[24..28], NumberStyles.AllowHexSpecifier, provider: null, out ushort fingerprint)
+            ? fingerprint
+            : default;
+    }
 
     /// <summary>When an entry was stamped, by its sender's clock; the earliest time if the name has no stamp.</summary>
     public static DateTimeOffset StampedAt(string name) => TimeOf(Reminders + StampOf(name));

@@ -103,8 +103,8 @@ internal sealed class MessageEncoder(int sender)
         RequireSize(message);
         int bytes = Math.Min(MaxBytes, message.Body.Length + (message.OnFailure?.Body.Length ?? 0));
         int weight = bytes <= 1024 ? 1 : InboxKeys.LargeWeights.First(large => bytes <= large * 1024);
-        return new OutgoingMessage(
-            message.To, NextStamp(header.StoredAt, weight), StoredMessage.Encode(header, message.Body), weight)
+        string stamp = NextStamp(header.StoredAt, weight, message.Fingerprint);
+        return new OutgoingMessage(message.To, stamp, StoredMessage.Encode(header, message.Body), weight)
         {
             Id = header.Id,
             Entity = header.Entity,
@@ -118,7 +118,7 @@ internal sealed class MessageEncoder(int sender)
     }
 
     // Commands of one commit are delivered in the order of their stamps, so these grow even if the clock does not.
-    private string NextStamp(DateTimeOffset now, int weight)
+    private string NextStamp(DateTimeOffset now, int weight, ushort fingerprint = 0)
     {
         long ticks;
         lock (_lock)
@@ -126,6 +126,6 @@ internal sealed class MessageEncoder(int sender)
             ticks = _lastTicks = Math.Max(_lastTicks + 1, now.UtcTicks);
         }
 
-        return InboxKeys.Stamp(ticks, sender, weight);
+        return InboxKeys.Stamp(ticks, sender, weight, fingerprint);
     }
 }

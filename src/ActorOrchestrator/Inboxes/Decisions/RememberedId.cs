@@ -24,10 +24,6 @@ internal sealed record RememberedId(
     /// <summary>Added to each window, for the request's own time and for the difference between two clocks.</summary>
     public const int SlackSeconds = 30;
 
-    /// <summary>Begins the reply of a failed call whose id may run again. The id's key stays until another call
-    /// replaces it, because the first request may still be sent twice.</summary>
-    public const char Released = '!';
-
     private const int MaxRecheckSeconds = 3_600;
 
     /// <summary>Null unless its sender may be retried.</summary>

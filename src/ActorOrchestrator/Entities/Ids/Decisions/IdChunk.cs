@@ -10,9 +10,15 @@ internal sealed record IdChunk(long Until, int Number, ByteString Hashes)
     // An array of this many hashes stays off the large object heap.
     public const int Capacity = 8_000;
 
+    /// <summary>In the order of the hashes. Empty if release 0.6.0 has written the chunk.</summary>
+    public ByteString Fingerprints { get; init; } = ByteString.Empty;
+
     public int Count => Hashes.Length / IdHash.Bytes;
 
-    public bool Contains(IdHash hash)
+    public int Bytes => Hashes.Length + Fingerprints.Length;
+
+    /// <returns>Null if it lacks the id.</returns>
+    public Fingerprint? Find(IdHash hash)
     {
         ReadOnlySpan<byte> hashes = Hashes.Span;
         int low = 0;
@@ -23,27 +29,44 @@ internal sealed record IdChunk(long Until, int Number, ByteString Hashes)
             int order = IdHash.Compare(IdHash.Read(hashes[(middle * IdHash.Bytes)..]), hash);
             if (order == 0)
             {
-                return true;
+                return FingerprintAt(middle);
             }
 
             (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
         }
 
-        return false;
+        return null;
     }
 
-    public IdChunk With(IEnumerable<IdHash> added)
+    public void AddTo(IdFilter filter)
     {
-        IEnumerable<IdHash> own =
-            Enumerable.Range(0, Count).Select(at => IdHash.Read(Hashes.Span[(at * IdHash.Bytes)..]));
-        IdHash[] all = [.. own, .. added];
-        Array.Sort(all, IdHash.Compare);
-        byte[] bytes = new byte[all.Length * IdHash.Bytes];
+        for (ReadOnlySpan<byte> rest = Hashes.Span; !rest.IsEmpty; rest = rest[IdHash.Bytes..])
+        {
+            filter.Add(IdHash.Read(rest));
+        }
+    }
+
+    public IdChunk With(IEnumerable<(IdHash Hash, Fingerprint Fingerprint)> added)
+    {
+        IEnumerable<(IdHash, Fingerprint)> own = Enumerable.Range(0, Count)
+            .Select(at => (IdHash.Read(Hashes.Span[(at * IdHash.Bytes)..]), FingerprintAt(at)));
+        (IdHash Hash, Fingerprint Fingerprint)[] all = [.. own, .. added];
+        Array.Sort(all, (left, right) => IdHash.Compare(left.Hash, right.Hash));
+        byte[] hashes = new byte[all.Length * IdHash.Bytes];
+        byte[] fingerprints = new byte[all.Length * Fingerprint.Bytes];
         for (int at = 0; at < all.Length; at++)
         {
-            all[at].Write(bytes.AsSpan(at * IdHash.Bytes));
+            all[at].Hash.Write(hashes.AsSpan(at * IdHash.Bytes));
+            all[at].Fingerprint.Write(fingerprints.AsSpan(at * Fingerprint.Bytes));
         }
 
-        return this with { Hashes = UnsafeByteOperations.UnsafeWrap(bytes) };
+        return this with
+        {
+            Hashes = UnsafeByteOperations.UnsafeWrap(hashes),
+            Fingerprints = UnsafeByteOperations.UnsafeWrap(fingerprints),
+        };
     }
+
+    private Fingerprint FingerprintAt(int index) =>
+        Fingerprints.IsEmpty ? default : Fingerprint.Read(Fingerprints.Span[(index * Fingerprint.Bytes)..]);
 }

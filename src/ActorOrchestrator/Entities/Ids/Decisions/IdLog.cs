@@ -1,7 +1,5 @@
-using System.Numerics;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities.Ids;
@@ -16,32 +14,33 @@ namespace ActorOrchestrator.Entities.Ids;
 /// </remarks>
 internal sealed class IdLog(IdKeys keys)
 {
-    public static readonly TimeSpan DefaultWindow = TimeSpan.FromDays(1);
-    public static readonly TimeSpan DefaultReplyWindow = TimeSpan.FromMinutes(10);
-
-    private const long ChunkSeconds = 30 * 60;
-    private const long MinGenerationSeconds = 16;
-    private const long GenerationsPerWindow = 8;
-
     private readonly SortedList<long, Generation> _generations = [];
-    private readonly List<IdChunk> _chunks = [];
+    private readonly IdChunks _chunks = new();
 
     public IdKeys Keys => keys;
 
-    /// <summary>Takes a stored page. They must come in the order of their keys.</summary>
-    /// <exception cref="JobException">It is damaged.</exception>
-    public void LoadPage(KeyValue stored)
-    {
-        if (!IdKeys.TryParse(stored.Key.ToStringUtf8(), out long until, out int number)
-            || IdPage.Parse(stored.Value) is not { } ids)
-        {
-            throw Damaged(stored);
-        }
+    /// <summary>What <see cref="Load"/> must get, in this order.</summary>
+    public KeyRange[] Ranges => [keys.Pages, keys.Chunks, keys.Fingerprints];
 
-        // An erasure that the former owner has committed may be about to change the page.
-        GenerationOf(until).Add(number, stored.Value, ids);
-        GenerationOf(until).ClosePage();
+    /// <summary>Takes a stored key. Those of a range must come in their order.</summary>
+    /// <exception cref="JobException">It is damaged.</exception>
+    public void Load(KeyValue stored)
+    {
+        string key = stored.Key.ToStringUtf8();
+        bool isValid = IdKeys.TryParse(key, out long until, out int number) && keys.PartOf(key) switch
+        {
+            IdPart.Page => TryLoadPage(until, number, stored.Value),
+            IdPart.Chunk => TryLoadChunk(until, number, stored.Value),
+            _ => TryLoadFingerprints(until, number, stored.Value),
+        };
+        if (!isValid)
+        {
+            throw new JobException("AO-JOB-0303", $"The key {key} is damaged. Deleting it forgets the ids in it.");
+        }
     }
+
+    /// <summary>Called after the last <see cref="Load"/>. It takes time in proportion to the ids.</summary>
+    public void EndLoading() => _chunks.RenewFilter();
 
     /// <summary>Later ids go to new pages, so that an erasure can change the existing ones.</summary>
     public void ClosePages()
@@ -52,25 +51,13 @@ internal sealed class IdLog(IdKeys keys)
         }
     }
 
-    /// <summary>The same for a chunk.</summary>
-    public void LoadChunk(KeyValue stored)
-    {
-        if (!IdKeys.TryParse(stored.Key.ToStringUtf8(), out long until, out int number)
-            || stored.Value.Length % IdHash.Bytes != 0)
-        {
-            throw Damaged(stored);
-        }
-
-        _chunks.Add(new IdChunk(until, number, stored.Value));
-    }
-
     /// <summary>Searches the ids that have replies, or had them until recently.</summary>
     /// <param name="at">When the repetition was sent. It still is one if it has waited beyond the window.</param>
     public KnownId? FindRecent(IdHash hash, DateTimeOffset at)
     {
         long seconds = at.ToUnixTimeSeconds();
 
-        // Newest first, because an id whose call has failed may have run again.
+        // Newest first, because an id that has expired may have been used again.
         for (int index = _generations.Count - 1; index >= 0; index--)
         {
             if (!_generations.GetValueAtIndex(index).Ids.TryGetValue(hash, out Location found))
@@ -81,12 +68,12 @@ internal sealed class IdLog(IdKeys keys)
             long until = _generations.GetKeyAtIndex(index);
             if (seconds < until)
             {
-                return new KnownId(hash, until, found.Page);
+                return new KnownId(found.Fingerprint, new ReplyLocation(hash, until, found.Page));
             }
 
-            if (found.OutlastsReply && seconds < ChunkEndOf(until))
+            if (found.OutlastsReply && seconds < IdRetention.ChunkEndOf(until))
             {
-                return KnownId.WithoutReply;
+                return new KnownId(found.Fingerprint, Reply: null);
             }
         }
 
@@ -94,23 +81,11 @@ internal sealed class IdLog(IdKeys keys)
     }
 
     /// <inheritdoc cref="FindRecent" path="/param"/>
-    public bool HasInChunks(IdHash hash, DateTimeOffset at)
-    {
-        long seconds = at.ToUnixTimeSeconds();
-        return _chunks.Exists(chunk => seconds < chunk.Until && chunk.Contains(hash));
-    }
-
-    /// <summary>The generation of an id that is committed now.</summary>
-    /// <param name="window">For how long the replies are kept.</param>
-    public static long EndOf(TimeSpan window, DateTimeOffset now)
-    {
-        long seconds = (long)window.TotalSeconds + RememberedId.SlackSeconds;
-        long step = Math.Max(MinGenerationSeconds, 1L << BitOperations.Log2((ulong)(seconds / GenerationsPerWindow)));
-        return RoundUp(now.ToUnixTimeSeconds() + seconds, step);
-    }
+    public KnownId? FindInChunks(IdHash hash, DateTimeOffset at) =>
+        _chunks.Find(hash, at.ToUnixTimeSeconds()) is { } fingerprint ? new KnownId(fingerprint, Reply: null) : null;
 
     /// <summary>Plans one put for the page, and one for each long reply.</summary>
-    /// <param name="until">See <see cref="EndOf"/>.</param>
+    /// <param name="until">See <see cref="IdRetention.GenerationAt"/>.</param>
     public IdWrites Append(long until, IReadOnlyList<HandledId> ids)
     {
         (int number, ByteString open) = _generations.GetValueOrDefault(until)?.OpenPage ?? (0, ByteString.Empty);
@@ -132,15 +107,15 @@ internal sealed class IdLog(IdKeys keys)
         long seconds = now.ToUnixTimeSeconds();
         if (HasExpiredChunk(now))
         {
-            return new IdWrites([keys.DeleteChunks(seconds)], () => _chunks.RemoveAll(one => one.Until <= seconds));
+            return new IdWrites([.. keys.DeleteChunks(seconds)], () => _chunks.RemoveUntil(seconds));
         }
 
         long until = _generations.GetKeyAtIndex(0);
         Dictionary<IdHash, Location> ids = _generations.GetValueAtIndex(0).Ids;
-        IdChunk open = OpenChunkOf(ChunkEndOf(until));
+        IdChunk open = _chunks.OpenFor(IdRetention.ChunkEndOf(until));
         int room = IdChunk.Capacity - open.Count;
         IdHash[] moved = [.. ids.Where(id => id.Value.OutlastsReply).Select(id => id.Key).Take(room)];
-        IdChunk chunk = open.With(moved);
+        IdChunk chunk = open.With(moved.Select(hash => (hash, ids[hash].Fingerprint)));
 
         // The pages stay until all their ids have moved. After a crash, some move twice, which does no harm.
         bool isLastStep = moved.Length < room;
@@ -148,14 +123,14 @@ internal sealed class IdLog(IdKeys keys)
         if (moved.Length > 0)
         {
             writes.Add(Put(keys.Chunk(chunk.Until, chunk.Number), chunk.Hashes));
+            writes.Add(Put(keys.FingerprintsOf(chunk.Until, chunk.Number), chunk.Fingerprints));
         }
 
         return new IdWrites(writes, () =>
         {
             if (moved.Length > 0)
             {
-                _chunks.Remove(open);
-                _chunks.Add(chunk);
+                _chunks.Replace(chunk, moved);
                 Array.ForEach(moved, hash => ids.Remove(hash));
             }
 
@@ -166,32 +141,49 @@ internal sealed class IdLog(IdKeys keys)
         });
     }
 
-    private static long RoundUp(long value, long step) => (value + step - 1) / step * step;
-
-    private static long ChunkEndOf(long generation) =>
-        RoundUp(generation + (long)(DefaultWindow - DefaultReplyWindow).TotalSeconds, ChunkSeconds);
-
     private static RequestOp Put(string key, ByteString value) => Op.Put(ByteString.CopyFromUtf8(key), value);
 
-    private static JobException Damaged(KeyValue stored) =>
-        new("AO-JOB-0303", $"The key {stored.Key.ToStringUtf8()} is damaged. Deleting it forgets the ids in it.");
-
-    private bool HasExpiredChunk(DateTimeOffset now)
+    private bool TryLoadPage(long until, int number, ByteString page)
     {
-        long seconds = now.ToUnixTimeSeconds();
-        return _chunks.Count > 0 && _chunks[0].Until <= seconds;
+        if (IdPage.Parse(page) is not { } ids)
+        {
+            return false;
+        }
+
+        // An erasure that the former owner has committed may be about to change the page.
+        GenerationOf(until).Add(number, page, ids);
+        GenerationOf(until).ClosePage();
+        return true;
     }
+
+    private bool TryLoadChunk(long until, int number, ByteString hashes)
+    {
+        bool isValid = hashes.Length % IdHash.Bytes == 0;
+        if (isValid)
+        {
+            _chunks.Load(new IdChunk(until, number, hashes));
+        }
+
+        return isValid;
+    }
+
+    // An owner of release 0.6.0 adds hashes to a chunk, and deletes it, without changing its fingerprints. They then
+    // belong to other hashes, and are ignored.
+    private bool TryLoadFingerprints(long until, int number, ByteString fingerprints)
+    {
+        if (_chunks.Get(until, number) is { } chunk && chunk.Count * Fingerprint.Bytes == fingerprints.Length)
+        {
+            _chunks.Load(chunk with { Fingerprints = fingerprints });
+        }
+
+        return fingerprints.Length % Fingerprint.Bytes == 0;
+    }
+
+    private bool HasExpiredChunk(DateTimeOffset now) =>
+        _chunks.All.Count > 0 && _chunks.All[0].Until <= now.ToUnixTimeSeconds();
 
     private bool HasExpiredGeneration(DateTimeOffset now) =>
         _generations.Count > 0 && _generations.GetKeyAtIndex(0) <= now.ToUnixTimeSeconds();
-
-    private IdChunk OpenChunkOf(long until)
-    {
-        IdChunk? last = _chunks.FindLast(chunk => chunk.Until == until);
-        return last is { Count: < IdChunk.Capacity }
-            ? last
-            : new IdChunk(until, last is null ? 0 : last.Number + 1, ByteString.Empty);
-    }
 
     private Generation GenerationOf(long until)
     {
@@ -203,15 +195,8 @@ internal sealed class IdLog(IdKeys keys)
         return generation;
     }
 
-    /// <summary>Packed, because the memory has one for each call of ten minutes.</summary>
-    private readonly struct Location(int page, bool outlastsReply)
-    {
-        private readonly int _packed = outlastsReply ? ~page : page;
-
-        public int Page => OutlastsReply ? ~_packed : _packed;
-
-        public bool OutlastsReply => _packed < 0;
-    }
+    /// <summary>The memory has one for each call of ten minutes.</summary>
+    private readonly record struct Location(int Page, Fingerprint Fingerprint, bool OutlastsReply);
 
     private sealed class Generation
     {
@@ -232,18 +217,20 @@ internal sealed class IdLog(IdKeys keys)
             OpenPage = page.Length < IdPage.FullBytes ? (number, page) : (number + 1, ByteString.Empty);
             foreach (HandledId id in ids)
             {
-                Ids[id.Hash] = new Location(number, id.OutlastsReply);
+                Ids[id.Hash] = new Location(number, id.Fingerprint, id.OutlastsReply);
             }
         }
     }
 }
 
-/// <summary>An id that was handled, and where its reply is stored.</summary>
-/// <param name="Until">The end of its generation; 0 if the reply has expired.</param>
-internal sealed record KnownId(IdHash Hash, long Until, int Page)
-{
-    public static KnownId WithoutReply { get; } = new(default, Until: 0, Page: 0);
-}
+/// <summary>An id that was handled.</summary>
+/// <param name="Fingerprint">Of the command that has used it.</param>
+/// <param name="Reply">Null if it has expired.</param>
+internal sealed record KnownId(Fingerprint Fingerprint, ReplyLocation? Reply);
+
+/// <summary>Where the reply for an id is stored.</summary>
+/// <param name="Until">The end of its generation.</param>
+internal sealed record ReplyLocation(IdHash Hash, long Until, int Page);
 
 /// <summary>A change of the <see cref="IdLog"/> that is not stored yet.</summary>
 internal sealed record IdWrites(List<RequestOp> Operations, Action OnCommitted);

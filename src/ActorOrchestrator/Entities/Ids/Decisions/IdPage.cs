@@ -9,12 +9,17 @@ namespace ActorOrchestrator.Entities.Ids;
 /// <param name="OutlastsReply">Whether the id is remembered for a day.</param>
 internal readonly record struct HandledId(IdHash Hash, uint Tag, ByteString? Reply, bool OutlastsReply)
 {
+    /// <summary>Unknown for a stamp.</summary>
+    public Fingerprint Fingerprint { get; init; }
+
     /// <summary>The last bits of the entity's hash, because the first ones choose the partition.</summary>
     public static uint TagOf(long entityHash) => unchecked((uint)entityHash);
 }
 
 /// <summary>The stored form of recent ids. Each has its hash, its tag, a byte that is 1 if it outlasts its reply, a
 /// byte with the length of the reply, and the reply. Pure.</summary>
+/// <remarks>An entry with the hash 0 has, in place of a reply, the fingerprints of the entries that follow it. Release
+/// 0.6.0 takes it for an id that nobody uses, and so can read the page during an upgrade.</remarks>
 internal static class IdPage
 {
     /// <summary>Each commit rewrites the last page, so it is short.</summary>
@@ -47,8 +52,9 @@ internal static class IdPage
         HandledId Erased(HandledId id) => HasReply(id) ? id with { Reply = StoredReply.Erased(id.Reply!) } : id;
     }
 
-    public static ByteString Append(ByteString page, IReadOnlyList<HandledId> ids)
+    public static ByteString Append(ByteString page, IReadOnlyList<HandledId> added)
     {
+        HandledId[] ids = [.. added.Chunk(MaxInlineReply / Fingerprint.Bytes).SelectMany(WithFingerprints)];
         byte[] bytes = new byte[page.Length + ids.Sum(id => HeaderBytes + (IsLong(id.Reply) ? 0 : id.Reply!.Length))];
         page.Span.CopyTo(bytes);
         Span<byte> rest = bytes.AsSpan(page.Length);
@@ -70,6 +76,7 @@ internal static class IdPage
     public static List<HandledId>? Parse(ByteString page)
     {
         List<HandledId> ids = [];
+        ReadOnlySpan<byte> fingerprints = [];
         ReadOnlyMemory<byte> rest = page.Memory;
         while (rest.Length >= HeaderBytes)
         {
@@ -83,10 +90,40 @@ internal static class IdPage
 
             ByteString? reply = isLong ? null : UnsafeByteOperations.UnsafeWrap(rest[HeaderBytes..end]);
             uint tag = BinaryPrimitives.ReadUInt32BigEndian(rest.Span[IdHash.Bytes..]);
-            ids.Add(new HandledId(IdHash.Read(rest.Span), tag, reply, OutlastsReply: flag == 1));
+            var id = new HandledId(IdHash.Read(rest.Span), tag, reply, OutlastsReply: flag == 1);
+            if (id.Hash == default)
+            {
+                fingerprints = rest.Span[HeaderBytes..end];
+            }
+            else if (fingerprints.Length >= Fingerprint.Bytes)
+            {
+                ids.Add(id with { Fingerprint = Fingerprint.Read(fingerprints) });
+                fingerprints = fingerprints[Fingerprint.Bytes..];
+            }
+            else
+            {
+                ids.Add(id);
+            }
+
             rest = rest[end..];
         }
 
         return rest.IsEmpty ? ids : null;
+    }
+
+    private static HandledId[] WithFingerprints(HandledId[] ids)
+    {
+        if (!Array.Exists(ids, id => id.Fingerprint.IsKnown))
+        {
+            return ids;
+        }
+
+        byte[] fingerprints = new byte[ids.Length * Fingerprint.Bytes];
+        for (int at = 0; at < ids.Length; at++)
+        {
+            ids[at].Fingerprint.Write(fingerprints.AsSpan(at * Fingerprint.Bytes));
+        }
+
+        return [new(Hash: default, Tag: 0, UnsafeByteOperations.UnsafeWrap(fingerprints), OutlastsReply: false), .. ids];
     }
 }

@@ -1,0 +1,93 @@
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Entities.Ids;
+
+/// <summary>The ids of a partition whose replies have expired, which is nearly all of a day. Pure.</summary>
+internal sealed class IdChunks
+{
+    private const int MinSpareIds = 64;
+
+    private readonly SortedList<(long Until, int Number), IdChunk> _chunks = [];
+    private IdFilter _filter = new(capacity: 0);
+
+    /// <summary>In the order in which they expire.</summary>
+    public IList<IdChunk> All => _chunks.Values;
+
+    public long FilterBytes => _filter.Bytes;
+
+    /// <summary>Takes a stored chunk, which is found only after <see cref="RenewFilter"/>.</summary>
+    public void Load(IdChunk chunk) => _chunks[(chunk.Until, chunk.Number)] = chunk;
+
+    public IdChunk? Get(long until, int number) => _chunks.GetValueOrDefault((until, number));
+
+    /// <param name="at">In Unix seconds.</param>
+    /// <returns>Null if the id is not remembered at that time.</returns>
+    public Fingerprint? Find(IdHash hash, long at)
+    {
+        if (!_filter.MayHave(hash))
+        {
+            return null;
+        }
+
+        // Newest first, because most repetitions come soon.
+        for (int index = All.Count - 1; index >= 0 && at < All[index].Until; index--)
+        {
+            if (All[index].Find(hash) is { } fingerprint)
+            {
+                return fingerprint;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The chunk that takes the next ids with this end. It may be new.</summary>
+    public IdChunk OpenFor(long until)
+    {
+        IdChunk? last = All.LastOrDefault(chunk => chunk.Until == until);
+        return last is { Count: < IdChunk.Capacity }
+            ? last
+            : new IdChunk(until, last is null ? 0 : last.Number + 1, ByteString.Empty);
+    }
+
+    /// <param name="added">The ids that the chunk has gained.</param>
+    public void Replace(IdChunk chunk, IEnumerable<IdHash> added)
+    {
+        Load(chunk);
+        foreach (IdHash hash in added)
+        {
+            _filter.Add(hash);
+        }
+
+        if (_filter.IsFull)
+        {
+            RenewFilter();
+        }
+    }
+
+    /// <param name="until">In Unix seconds.</param>
+    public void RemoveUntil(long until)
+    {
+        while (All.Count > 0 && All[0].Until <= until)
+        {
+            _chunks.RemoveAt(0);
+        }
+
+        if (2 * NeededCapacity() < _filter.Capacity)
+        {
+            RenewFilter();
+        }
+    }
+
+    public void RenewFilter()
+    {
+        _filter = new IdFilter(NeededCapacity());
+        foreach (IdChunk chunk in All)
+        {
+            chunk.AddTo(_filter);
+        }
+    }
+
+    // With a quarter to spare, a steady load renews the filter four times a day.
+    private long NeededCapacity() => (All.Sum(chunk => (long)chunk.Count) / 4 * 5) + MinSpareIds;
+}
