@@ -68,6 +68,7 @@ internal sealed record JobCommand(
             Envelope command = entities.Pack(entity, message) with
             {
                 DuplicateWindow = entities.Kind.Options.DuplicateWindow,
+                IdCoversBody = false, // The id has the row, which a later version of the program may encode otherwise.
             };
             return entities.EnqueueAsync(command, id, cancel);
         };

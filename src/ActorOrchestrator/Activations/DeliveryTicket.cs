@@ -43,6 +43,9 @@ internal sealed class DeliveryTicket
     /// <inheritdoc cref="IRetriedWork.Hold"/>
     public IdHold? Hold => IsPending ? MakeHold?.Invoke() : null;
 
+    /// <inheritdoc cref="IRetriedWork.SentIds"/>
+    public SentIds? SentIds => IsPending && MakeHold is not null ? LazyInitializer.EnsureInitialized(ref field) : null;
+
     /// <summary>The instance that may acknowledge it.</summary>
     public IJob? Owner { get; set; }
 

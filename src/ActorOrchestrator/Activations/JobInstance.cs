@@ -71,6 +71,8 @@ internal sealed class JobInstance : IUntypedJob, IRetriedWork
 
     public IdHold? Hold => (_received as ITicketed)?.Ticket.Hold;
 
+    public SentIds? SentIds => (_received as ITicketed)?.Ticket.SentIds;
+
     public SaveQueue Saves { get; }
 
     public required bool IsActor { get; init; }

@@ -1,16 +1,20 @@
+using System.Collections.Concurrent;
 using ActorOrchestrator.Entities.Calls;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Inboxes;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Admits the calls that come to a partition without being stored. Whenever anything is unusual it declines
 /// them, and their caller stores them.</summary>
-internal sealed class DirectCalls(PartitionContext context, EntityTable table, CrashSearch crashes) : ICallReceiver
+/// <remarks>A caller waits for a busy owner for many seconds, so every call must get a reply or be declined.</remarks>
+internal sealed class DirectCalls(
+    PartitionContext context, EntityTable table, RepeatedCommands repetitions, CrashSearch crashes) : ICallReceiver
 {
-    // An older call could arrive after its stored copy was handled and forgotten. This is less than the slack of every
-    // window.
-    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(15);
-
+    // The loop drops the messages that it gets after its end.
+    private readonly ConcurrentQueue<CheckedCalls> _arrived = new();
+    private volatile bool _hasEnded;
     private long _readRevision;
     private bool _isClosed;
 
@@ -18,9 +22,22 @@ internal sealed class DirectCalls(PartitionContext context, EntityTable table, C
 
     private LocalPartitions Partitions => context.Setting.Entities.Partitions;
 
+    private DeclineLog Declines => context.Setting.Entities.Declines;
+
     public bool IsCrowded(string entity) => table.Weights.IsCrowded(entity);
 
-    public void Receive(ICallGroup group, long newestCommand) => context.Later(() => Admit(group, newestCommand));
+    public void Receive(CheckedCalls calls)
+    {
+        _arrived.Enqueue(calls);
+        if (_hasEnded)
+        {
+            DeclineArrived();
+        }
+        else
+        {
+            context.Later(AdmitArrived);
+        }
+    }
 
     /// <summary>The table has got all commands that were stored up to this revision.</summary>
     public void OnRead(long revision)
@@ -43,47 +60,135 @@ internal sealed class DirectCalls(PartitionContext context, EntityTable table, C
         }
 
         _isClosed = true;
+        _hasEnded = hasEnded;
+        Interlocked.MemoryBarrier(); // Either Receive sees the end, or this sees its calls.
+        DeclineArrived();
         IEnumerable<EntityCommand> waiting = table.All.SelectMany(entity => hasEnded
             ? entity.Uncommitted.Concat(entity.Commands)
             : entity.Commands.Where(command => command != entity.Turn?.Command));
-        foreach (EntityCommand command in waiting)
+        foreach (EntityCommand command in waiting.Concat(repetitions.Unanswered))
         {
             command.Caller?.Group.OnDeclined(Decline.Interrupted);
         }
     }
 
-    private void Admit(ICallGroup group, long newestCommand)
+    private void DeclineArrived()
     {
-        if (FindObstacle(group, newestCommand) is { } reason)
+        while (_arrived.TryDequeue(out CheckedCalls calls))
         {
-            group.OnDeclined(reason);
-            return;
-        }
-
-        foreach ((int index, StoredMessage call) in group.Calls.Index())
-        {
-            table.Add(new EntityCommand(call) { Caller = new DirectCaller(group, index) });
+            Declines.OnDeclined(context.Kind, calls.Group.Calls.Count, Obstacle.Moved);
+            calls.Group.OnDeclined(Decline.NotOwner);
         }
     }
 
-    private Decline? FindObstacle(ICallGroup group, long newestCommand)
+    private void AdmitArrived()
     {
         if (_isClosed || context.Job.WasAskedToStop || !context.Job.IsHeld)
         {
-            return Decline.NotOwner;
+            DeclineArrived();
+        }
+        else if (_arrived.TryDequeue(out CheckedCalls calls))
+        {
+            Admit(calls);
+        }
+    }
+
+    private void Admit(CheckedCalls calls)
+    {
+        ICallGroup group = calls.Group;
+        if (FindObstacle(calls) is not { } obstacle)
+        {
+            Declines.OnTaken(context.Kind, group.Calls.Count);
+            foreach ((int index, StoredMessage call) in group.Calls.Index())
+            {
+                table.Add(new EntityCommand(call) { Caller = new DirectCaller(group, index) });
+            }
+
+            return;
         }
 
-        // An old call may be a delayed copy of one that was applied.
-        if ((context.Now - group.Calls[0].Header!.StoredAt).Duration() > MaxAge)
+        Declines.OnDeclined(context.Kind, group.Calls.Count, obstacle);
+        if (obstacle is Obstacle.Clock or Obstacle.Id)
         {
-            return Decline.Interrupted;
+            // An old call may be a copy of one that was applied. And the key of an id can outlast its reply here.
+            group.OnDeclined(obstacle is Obstacle.Clock ? Decline.Interrupted : Decline.Busy);
+            return;
+        }
+
+        // A repetition needs no room. If the inbox or the store is full, its caller could not store it to learn that.
+        var rest = new DeclinedGroup(group);
+        foreach ((int index, StoredMessage call) in group.Calls.Index())
+        {
+            if (!repetitions.TryAnswer(new EntityCommand(call) { Caller = new DirectCaller(rest, index) }, isNew: true))
+            {
+                rest.OnNewCall();
+            }
+        }
+    }
+
+    private Obstacle? FindObstacle(CheckedCalls calls)
+    {
+        ICallGroup group = calls.Group;
+        if ((context.Now - group.Calls[0].Header!.StoredAt).Duration() > IdRetention.MaxDirectAge)
+        {
+            return Obstacle.Clock;
+        }
+
+        if (calls.Obstacle is not null)
+        {
+            return calls.Obstacle;
         }
 
         int weight = group.Calls.Sum(call => InboxKeys.WeightOf(call.Name));
-        bool hasRoom = table.Weights.HasRoomForDirectCalls(table.Find(group.Entity), weight);
-        bool wouldOvertake = newestCommand > _readRevision;
+        if (!table.Weights.HasRoomForDirectCalls(table.Find(group.Entity), weight))
+        {
+            return Obstacle.Backlog;
+        }
+
+        if (calls.NewestCommand > _readRevision)
+        {
+            return Obstacle.Watch; // They would overtake that command.
+        }
 
         // A command that crashes its process can only be found and quarantined in the inbox.
-        return hasRoom && !wouldOvertake && !crashes.IsSearching ? null : Decline.Busy;
+        return crashes.IsSearching ? Obstacle.Crashes : null;
+    }
+
+    /// <summary>Declines the new calls of a group when its repetitions have their replies. The caller would ignore a
+    /// reply that came later.</summary>
+    private sealed class DeclinedGroup(ICallGroup group) : ICallGroup
+    {
+        private int _undecided = group.Calls.Count;
+        private bool _hasNewCalls;
+
+        public string Kind => group.Kind;
+
+        public string Entity => group.Entity;
+
+        public long Hash => group.Hash;
+
+        public IReadOnlyList<StoredMessage> Calls => group.Calls;
+
+        public void OnReply(int index, ByteString reply)
+        {
+            group.OnReply(index, reply);
+            OnDecided();
+        }
+
+        public void OnNewCall()
+        {
+            _hasNewCalls = true;
+            OnDecided();
+        }
+
+        public void OnDeclined(Decline reason) => group.OnDeclined(reason);
+
+        private void OnDecided()
+        {
+            if (--_undecided == 0 && _hasNewCalls)
+            {
+                group.OnDeclined(Decline.Busy);
+            }
+        }
     }
 }

@@ -27,13 +27,14 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
         return setting.Envelopes.Pack(kind, entity, command) with
         {
             DuplicateWindow = kind.Options.ExplicitDuplicateWindow,
+            IdCoversBody = kind.Options.IdCoversBody,
             Deadline = deadline,
         };
     }
 
     public Task<bool> EnqueueAsync(Envelope command, string? id, CancellationToken cancel) =>
-        setting.Telemetry.Jobs.CountAsync(
-            kind.Name, setting.Entities.Sender.EnqueueAsync(kind, Encode(command, id, callers: null), cancel));
+        SendAsync(command, id, () => setting.Telemetry.Jobs.CountAsync(
+            kind.Name, setting.Entities.Sender.EnqueueAsync(kind, Encode(command, id, callers: null), cancel)));
 
     public ReplyReader ReaderFor(object command, Type state) =>
         new(setting.Envelopes, command.GetType().Assembly, state.Assembly);
@@ -43,7 +44,39 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
     /// <remarks>It waits here, because in the inbox it would hold up all other callers until the deploy has ended.
     /// </remarks>
     /// <returns>The <see cref="StoredReply"/> of a handler that has succeeded.</returns>
-    public async Task<ByteString> CallAsync(Envelope command, string? id, CancellationToken cancel)
+    public Task<ByteString> CallAsync(Envelope command, string? id, CancellationToken cancel) =>
+        SendAsync(command, id, () => CallUntilKnownAsync(command, id, cancel));
+
+    /// <returns>Whether it has changed anything.</returns>
+    public async Task<bool> OrderAsync(Envelope order, CancellationToken cancel) =>
+        StoredReply.OfOrder(hasChanged: true) == await CallAsync(order, id: null, cancel).ConfigureAwait(false);
+
+    /// <inheritdoc cref="CallAsync" path="/returns"/>
+    public async Task<ByteString> CallOnceAsync(Envelope command) =>
+        Successful(await ExchangeAsync(command, id: null, timeout, default).ConfigureAwait(false), command);
+
+    private static async Task<T> SendAsync<T>(Envelope command, string? id, Func<Task<T>> send)
+    {
+        SentIds? ofHandler = RetriedWork.SentIdsOf(id);
+        ofHandler?.Add(command, id!);
+        try
+        {
+            return await send().ConfigureAwait(false);
+        }
+        catch (JobException failure) when (id is not null && !failure.IsOutcomeUnknown)
+        {
+            // Only the partition knows all ids, and these failures do not come from there.
+            if (failure.Code is JobException.InboxFullCode or JobException.StoreFailedCode)
+            {
+                throw failure.WithUnknownOutcome("An earlier attempt with its id may have been applied.");
+            }
+
+            ofHandler?.Remove(command, id);
+            throw;
+        }
+    }
+
+    private async Task<ByteString> CallUntilKnownAsync(Envelope command, string? id, CancellationToken cancel)
     {
         TimeSpan deadline = setting.Now + timeout;
         for (int refusals = 0; ; refusals++)
@@ -61,14 +94,6 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
         }
     }
 
-    /// <returns>Whether it has changed anything.</returns>
-    public async Task<bool> OrderAsync(Envelope order, CancellationToken cancel) =>
-        StoredReply.OfOrder(hasChanged: true) == await CallAsync(order, id: null, cancel).ConfigureAwait(false);
-
-    /// <inheritdoc cref="CallAsync" path="/returns"/>
-    public async Task<ByteString> CallOnceAsync(Envelope command) =>
-        Successful(await ExchangeAsync(command, id: null, timeout, default).ConfigureAwait(false), command);
-
     private OutgoingMessage Encode(Envelope command, string? id, IReadOnlyList<string>? callers)
     {
         DateTimeOffset now = setting.Time.GetUtcNow();
@@ -79,7 +104,7 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
 
         bool isCall = callers is not null;
         IdHold? hold = RetriedWork.HoldOf(id);
-        Fingerprint fingerprint = kind.Options.IdCoversBody
+        Fingerprint fingerprint = command.IdCoversBody
             ? Fingerprint.OfBody(id, command.Type, command.Body)
             : Fingerprint.OfType(id, command.Type);
         command = command with
@@ -103,8 +128,7 @@ internal sealed class EntityCallClient(OrchestratorSetting setting, JobKind kind
     private async Task<ByteString> ExchangeAsync(Envelope command, string? id, TimeSpan left, CancellationToken cancel)
     {
         IReadOnlyList<string> callers = RunningTurn.Callers;
-        OutgoingMessage call =
-            Encode(command, id, callers);
+        OutgoingMessage call = Encode(command, id, callers);
         Func<Task>? onWaiting = null;
         if (callers.Count > 0)
         {

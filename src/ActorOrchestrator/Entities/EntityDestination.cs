@@ -15,7 +15,8 @@ namespace ActorOrchestrator.Entities;
 internal sealed class EntityDestination(ICommitStore store, EntityInboxKeys keys, StoreSpace space, TimeProvider time)
     : IDestination
 {
-    private const double MaxShareForExistingEntities = 0.9;
+    /// <summary>Of the quota.</summary>
+    public const double MaxShareForExistingEntities = 0.9;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<JobAddress, Backlog> _kinds = [];

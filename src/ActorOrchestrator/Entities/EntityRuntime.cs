@@ -13,6 +13,7 @@ internal sealed class EntityRuntime
 {
     private readonly Action<CallGroup> _sendHere;
     private readonly Dictionary<string, StateWatchClient> _watches;
+    private readonly OwnerActivity _ownActivity = new();
 
     public EntityRuntime(OrchestratorSetting setting)
     {
@@ -22,8 +23,9 @@ internal sealed class EntityRuntime
         Keys = new EntityInboxKeys(jobs.Inbox.Root);
         Inboxes = JobClient.InboxesOf(setting);
         Partitions = new LocalPartitions(setting.Options.Jobs);
-        Checks = new InboxChecks(Partitions, store, space);
-        _sendHere = group => Checks.Receive(group);
+        Declines = new DeclineLog(setting);
+        Checks = new InboxChecks(Partitions, store, space, Declines);
+        _sendHere = SendHere;
         DestinationOfSaves = new EntityDestination(store, Keys, space, setting.Time);
         Store = Inboxes.Sender.For((own, room) => new EntityDestination(own, Keys, room, setting.Time));
         _watches = setting.Options.Jobs.Where(kind => kind.Entities is not null).ToDictionary(
@@ -42,6 +44,9 @@ internal sealed class EntityRuntime
 
     public InboxChecks Checks { get; }
 
+    /// <summary>Of the calls that this process gets.</summary>
+    public DeclineLog Declines { get; }
+
     public EntityMemory Memory { get; }
 
     public StoreRoom Room { get; }
@@ -58,6 +63,19 @@ internal sealed class EntityRuntime
     public RemoteCalls? Remote { get; set; }
 
     public StateWatchClient WatchOf(string kind) => _watches[kind];
+
+    private void SendHere(CallGroup group)
+    {
+        group.Watch(_ownActivity);
+        group.OnEnded = end =>
+        {
+            if (end is GroupEnd.Answered)
+            {
+                _ownActivity.OnAnswer();
+            }
+        };
+        Checks.Receive(group);
+    }
 
     private Action<CallGroup>? FindRoute(string kind, long hash) =>
         Partitions.Find(kind, hash) is null ? Remote?.Find(kind, hash) : _sendHere;

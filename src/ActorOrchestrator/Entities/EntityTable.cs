@@ -31,7 +31,7 @@ internal sealed class EntityTable(
     /// <summary>The finished turns, in the order in which they must be committed.</summary>
     public LinkedList<TurnChanges> Uncommitted { get; } = [];
 
-    public WaitingWeights Weights { get; } = new(context.Spec.InboxLimit, reporter);
+    public WaitingWeights Weights { get; } = new(context.Spec.InboxLimit, context.Partitions, reporter);
 
     public IEnumerable<Entity> All => _entities.Values;
 

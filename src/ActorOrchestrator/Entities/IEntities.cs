@@ -16,11 +16,11 @@ public interface IEntities<TState>
     /// <param name="entityId">1 to 256 characters. The entity need not exist.</param>
     /// <param name="command">Up to 64 KiB when it is encoded.</param>
     /// <param name="id">A call with the same id is applied once within the duplicate window. It gets the first call's
-    /// result while that is kept, and afterwards <see cref="JobException.AlreadyAppliedCode"/> if it needs a reply.
-    /// </param>
+    /// reply while that is kept, and afterwards <see cref="JobException.AlreadyAppliedCode"/> if it needs one. A
+    /// command of another type is refused. A failure does not use up the id.</param>
     /// <param name="cancel">Ends only the wait.</param>
-    /// <exception cref="JobException">AO-JOB-0323: the handler has thrown, and nothing has changed. If
-    /// <see cref="JobException.IsOutcomeUnknown"/> is true, repeat the call with its id.</exception>
+    /// <exception cref="JobException">AO-JOB-0323: the handler has thrown, and nothing has changed. After any failure,
+    /// repeat the call with the same id.</exception>
     Task<TReply> CallAsync<TReply>(
         string entityId, object command, string? id = null, CancellationToken cancel = default);
 

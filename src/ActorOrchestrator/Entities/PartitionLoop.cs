@@ -97,7 +97,8 @@ internal sealed class PartitionLoop : Loop
         var planner = new TurnPlanner(_context.Keys, _context.Number, _context.Options);
         var repetitions = new RepeatedCommands(_context, stored.Ids, planner);
         EntityTable table = _table = new(_context, planner, repetitions, _reporter, _crashes, _handover);
-        var open = new OpenPartition(table, stored.Ids, repetitions, new DirectCalls(_context, table, _crashes));
+        var calls = new DirectCalls(_context, table, repetitions, _crashes);
+        var open = new OpenPartition(table, stored.Ids, repetitions, calls);
         _context.Then(
             _context.RetryAsync(() => reader.FollowAsync((read, revision) => OnCommands(open, read, revision))),
             _ => throw new ObjectDisposedException("etcd"));

@@ -13,6 +13,9 @@ internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, Turn
     private readonly Dictionary<EntityCommand, ReplyLocation> _reading = [];
     private int _committing;
 
+    /// <summary>The repetitions whose replies are being read.</summary>
+    public IEnumerable<EntityCommand> Unanswered => _reading.Keys;
+
     /// <param name="isNew">Ids reach the chunks only while no repetition waits, so only a new command can be there.
     /// </param>
     /// <returns>False if the command needs a turn.</returns>

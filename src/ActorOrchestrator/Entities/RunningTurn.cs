@@ -26,6 +26,8 @@ internal sealed record RunningTurn(object Owner, OrchestratorSetting Setting, st
 
     public TimeSpan? RepeatWindow => HasEnded ? null : IdRetention.RepeatWindowOf(Turn.Entry.Header!);
 
+    public SentIds? SentIds => HasEnded ? null : LazyInitializer.EnsureInitialized(ref field);
+
     private string Address => $"{Setting.Root}{Kind}/{Turn.Entity}";
 
     public bool HasEnded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }

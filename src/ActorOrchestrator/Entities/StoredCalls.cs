@@ -1,5 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
@@ -17,6 +18,7 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(30);
 
     private readonly Lock _lock = new();
+    private readonly IdKeyClient _ids = new(setting, keys);
 
     // A result of null says that the watch has ended.
     private readonly Dictionary<string, TaskCompletionSource<ByteString?>> _waiting = new(StringComparer.Ordinal);
@@ -26,7 +28,7 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
     /// <param name="onSettled">Called once, when the call is stored or has failed.</param>
     /// <param name="onWaiting">Called after a second without a reply, and then less and less often.</param>
     /// <returns>Null if the call was stored, and the time is over.</returns>
-    /// <exception cref="JobException">It was not stored, or its id has no reply.</exception>
+    /// <exception cref="JobException">It was not stored.</exception>
     public async Task<ByteString?> CallAsync(
         OutgoingMessage call, JobOptions options, TimeSpan timeout, Action onSettled, Func<Task>? onWaiting,
         CancellationToken cancel)
@@ -72,10 +74,9 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
                 // A reply that this read misses comes through a watch that is live by now.
                 bool isLive = !isWatchLost && watcher.Phase is WatchPhase.Live;
                 Found found = await TryReadAsync(call, isNew).WaitAsync(cancel).ConfigureAwait(false);
-                bool isReleased = !isNew && found.Reply is not null && StoredReply.IsFailure(found.Reply);
-                if (isReleased || found.IsKeyGone)
+                if (found.IsIdFree)
                 {
-                    call = call with { FailedEntry = found.Entry };
+                    call = call with { ReplacedEntry = found.FailedEntry };
                     isNew = await StoreAsync(call, options, cancel).ConfigureAwait(false);
                 }
                 else if (found.Reply is { } read)
@@ -128,45 +129,51 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
         try
         {
             return isNew
-                ? new Found(await ReadAsync(keys.Reply(call.Stamp)).ConfigureAwait(false), Entry: null)
+                ? new Found((await setting.Reads.GetAsync(keys.Reply(call.Stamp)).ConfigureAwait(false))?.Value)
                 : await ReadFirstReplyAsync(call).ConfigureAwait(false);
         }
         catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
         {
-            return new Found(Reply: null, Entry: null) { HasFailed = true }; // The next read may succeed in time.
+            return new Found(Reply: null) { HasFailed = true }; // The next read may succeed in time.
         }
     }
 
     private async Task<Found> ReadFirstReplyAsync(OutgoingMessage call)
     {
-        string seen = keys.Seen(call.To, InboxKeys.SeenNameAt(call.Entity, InboxKeys.SeenName(call.Id, call.Stamp)));
-        if ((await ReadAsync(seen).ConfigureAwait(false))?.ToStringUtf8() is { } entry)
+        IdHolder? holder = await _ids.ReadAsync(call).ConfigureAwait(false);
+        if (holder is null or IdHolder.Failed)
         {
-            // One commit removes the entry and stores the reply, so the reply is read last.
-            if (await ReadAsync(keys.Entry(call.To, entry)).ConfigureAwait(false) is not null)
-            {
-                return default;
-            }
-
-            if (await ReadAsync(keys.Reply(InboxKeys.StampOf(entry))).ConfigureAwait(false) is { } reply)
-            {
-                return new Found(reply, entry);
-            }
-
-            // A reply is deleted only together with its id.
-            if (entry.Equals((await ReadAsync(seen).ConfigureAwait(false))?.ToStringUtf8(), StringComparison.Ordinal))
-            {
-                throw new JobException(
-                    "AO-JOB-0321",
-                    $"The id {call.Id} belongs to a command that was enqueued or discarded, and has no reply.");
-            }
+            return new Found(Reply: null) { IsIdFree = true, FailedEntry = holder?.Entry };
         }
 
-        return new Found(Reply: null, Entry: null, IsKeyGone: true);
-    }
+        if (holder is IdHolder.Waiting)
+        {
+            return default;
+        }
 
-    private async Task<ByteString?> ReadAsync(string key) =>
-        (await setting.Reads.GetAsync(key).ConfigureAwait(false))?.Value;
+        if (!IdKeyClient.IsRepetition(call, holder))
+        {
+            throw await _ids.RefusalOfAsync(call, holder).ConfigureAwait(false);
+        }
+
+        if (holder is IdHolder.Replied replied)
+        {
+            return new Found(replied.Reply);
+        }
+
+        // Without a fingerprint, the holder may be a different command.
+        if (holder is IdHolder.Delivered { Fingerprint.IsKnown: true } enqueued
+            && await _ids.WasAppliedAsync(call, enqueued).ConfigureAwait(false))
+        {
+            return new Found(StoredReply.Expired(new StoredMessage(call.Stamp, call.Value).Header!));
+        }
+
+        throw new JobException(
+            JobException.NotDeliveredCode,
+            $"The id {call.Id} belongs to an enqueued command, which has no reply. If that is a dead letter, retry or "
+                + "discard it with `ao inbox`.",
+            isOutcomeUnknown: true);
+    }
 
     private IEtcdWatcher Register(OutgoingMessage call, TaskCompletionSource<ByteString?> reply)
     {
@@ -257,10 +264,14 @@ internal sealed class StoredCalls(OrchestratorSetting setting, EntityInboxKeys k
         return watcher.DisposeAsync();
     }
 
-    /// <param name="Entry">Of the earlier call that it belongs to.</param>
-    /// <param name="IsKeyGone">Whether the key of the id has just expired. The partition may still know the id.</param>
-    private readonly record struct Found(ByteString? Reply, string? Entry, bool IsKeyGone = false)
+    private readonly record struct Found(ByteString? Reply)
     {
+        /// <summary>Whether the call can be stored now, because the key of its id is gone or belongs to a failure.
+        /// </summary>
+        public bool IsIdFree { get; init; }
+
+        public string? FailedEntry { get; init; }
+
         public bool HasFailed { get; init; }
     }
 }

@@ -5,13 +5,14 @@ namespace ActorOrchestrator.Entities;
 
 /// <summary>Counts the commands that the entities of a partition have not finished, and says who has room for more.
 /// </summary>
-internal sealed class WaitingWeights(int inboxLimit, PartitionReporter reporter)
+internal sealed class WaitingWeights(int inboxLimit, int partitions, PartitionReporter reporter)
 {
     // A call behind more would be stored before its turn, and the read of such an inbox is expensive.
     private const int MaxForDirectCalls = 256;
 
-    // Direct calls are only in memory, so BacklogLimit does not count them.
-    private const int MaxDirectWeight = 1_024;
+    // Direct calls are only in memory, so BacklogLimit does not count them. The partitions of a kind share this.
+    private const int MaxDirectWeightOfKind = 32 * 1_024;
+    private const int MinDirectWeight = 1_024;
 
     private readonly ConcurrentDictionary<string, bool> _crowded = new(StringComparer.Ordinal);
     private int _directWeight;
@@ -22,7 +23,7 @@ internal sealed class WaitingWeights(int inboxLimit, PartitionReporter reporter)
 
     /// <param name="entity">Null if it has no commands.</param>
     public bool HasRoomForDirectCalls(Entity? entity, int weight) =>
-        _directWeight + weight <= MaxDirectWeight
+        _directWeight + weight <= Math.Max(MinDirectWeight, MaxDirectWeightOfKind / partitions)
         && entity?.RetryAt is null
         && (entity?.Weight ?? 0) + weight <= Math.Min(inboxLimit - 1, MaxForDirectCalls);
 

@@ -25,12 +25,17 @@ internal sealed class DeadLetterRepair(
     /// <summary>Called for each dead letter that was discarded.</summary>
     public Func<StoredMessage, Task> OnDiscarded { get; init; } = static _ => Task.CompletedTask;
 
-    /// <summary>Removes an entry, and the name that it has as a reminder.</summary>
+    /// <summary>Removes an entry, and frees its id and the name that it has as a reminder.</summary>
     public static TxnRequest RemovalOf(InboxKeys keys, JobAddress path, KeyValue stored)
     {
         var entry = StoredMessage.Of(keys, stored);
         var request = new TxnRequest { Compare = { Guard.CreateRevision(KeyRange.Single(stored.Key)).NotEqualTo(0) } };
         new InboxTxn(keys, request).Remove(path, entry.Name);
+        if (keys.IdKeyToFree(path, entry) is { } idKey)
+        {
+            request.Success.Add(Op.Delete(idKey));
+        }
+
         if (entry.Header?.Reminder is { } reminder)
         {
             // The name of a dead letter from release 0.4.0 may belong to a later reminder.

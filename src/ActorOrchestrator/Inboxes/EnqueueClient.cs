@@ -157,7 +157,7 @@ internal sealed class EnqueueClient(
     {
         OutgoingMessage message = part.Message;
         var seen = KeyRange.Single(part.SeenKey);
-        Compare isFree = part.FailedEntry is { } failed
+        Compare isFree = part.ReplacedEntry is { } failed
             ? Guard.Value(part.SeenKey).EqualTo(failed)
             : Guard.CreateRevision(seen).EqualTo(0);
         var request = new TxnRequest
@@ -234,11 +234,11 @@ internal sealed class EnqueueClient(
         string? holder = found.GetValueOrDefault(part.SeenKey)?.Value.ToStringUtf8();
         if (holder is null)
         {
-            part.FailedEntry = null;
+            part.ReplacedEntry = null;
             return null;
         }
 
-        bool isReleased = holder.Equals(part.FailedEntry, StringComparison.Ordinal);
+        bool isReleased = holder.Equals(part.ReplacedEntry, StringComparison.Ordinal);
         bool isSameReceiver = part.OnlyLooks || part.Target!.HasSameReceiver(found);
         return isSameReceiver && !isReleased ? holder.EndsWith(part.Message.Stamp, StringComparison.Ordinal) : null;
     }
@@ -301,7 +301,7 @@ internal sealed class EnqueueClient(
         public required string? PointerKey { get; init; }
 
         /// <summary>The value that the key of its id must have; null if that must not exist.</summary>
-        public string? FailedEntry { get; set; } = Message.FailedEntry;
+        public string? ReplacedEntry { get; set; } = Message.ReplacedEntry;
 
         public string ContestedKey => PointerKey ?? Revived?.Key.ToStringUtf8() ?? SeenKey;
 

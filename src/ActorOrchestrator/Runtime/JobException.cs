@@ -26,7 +26,8 @@ public sealed class JobException : Exception
     /// <summary>The type of a message or a reply is not registered, or cannot be encoded or decoded.</summary>
     public const string MessageTypeCode = "AO-JOB-0320";
 
-    /// <summary>A message was not delivered, and never will be.</summary>
+    /// <summary>A message was not delivered, and never will be. For an entity, a different command has its id, or the
+    /// call would close a cycle.</summary>
     public const string NotDeliveredCode = "AO-JOB-0321";
 
     /// <summary>A message may have been handled, but has no reply. Repeat a call to an entity with the same id.
@@ -64,4 +65,8 @@ public sealed class JobException : Exception
     /// <summary>The text for a log. Unlike <see cref="Exception.Message"/>, it has escapes in place of the control and
     /// format characters of ids and of a handler's error.</summary>
     public override string ToString() => EscapedException.EscapeText(this, base.ToString());
+
+    /// <param name="why">A sentence.</param>
+    internal JobException WithUnknownOutcome(string why) =>
+        new(Code, $"{Message[Code.Length..].Trim()} {why}", isOutcomeUnknown: true, this);
 }

@@ -1,6 +1,8 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities;
 using ActorOrchestrator.Entities.Calls;
+using ActorOrchestrator.Simulation.Tests.Scenarios;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
 
@@ -110,7 +112,7 @@ public sealed class DirectCallTests
     }
 
     [Fact]
-    public async Task A_failure_that_releases_its_id_is_not_repeated_by_the_stored_copy_of_its_call()
+    public async Task A_failure_is_not_repeated_by_the_stored_copy_of_its_call()
     {
         await using EntityCluster test = await StartAsync();
         string entity = test.FindEntity(isLocal: false);
@@ -218,6 +220,117 @@ public sealed class DirectCallTests
         await test.WaitAsync(1);
 
         Assert.Equal((1, 1, 1), (await calls[0], await calls[1], _handled));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_repetition_gets_its_reply_from_an_entity_whose_inbox_is_full(bool isLocal)
+    {
+        await using EntityCluster test = await StartAsync(configure: o => o.InboxLimit = 2);
+        string entity = test.FindEntity(isLocal);
+        test.Call(entity, "1", id: "x");
+        test.OnAwait = (_, _) => throw new TimeoutException();
+        Assert.All("ab", text => test.Enqueue(entity, new AppendLater($"{text}")));
+        await test.WaitAsync(2);
+
+        // The first call leaves alone, and the others share a group.
+        Task<int>[] calls = [.. "wxy".Select(id => test.Begin(entity, new Append("1"), $"{id}"))];
+        await test.WaitAsync(0.5);
+
+        JobException refusal = await Assert.ThrowsAsync<JobException>(() => calls[2]);
+        Assert.Equal((1, "AO-JOB-0330", true), (await calls[1], refusal.Code, refusal.IsOutcomeUnknown));
+    }
+
+    [Theory]
+    [InlineData(30)]
+    [InlineData(-30)]
+    public async Task Calls_are_direct_between_clocks_that_differ_by_what_the_manual_allows(int seconds)
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        test.SetClockAhead(member: 0, TimeSpan.FromSeconds(seconds));
+        long before = test.Cluster.Etcd.Revision;
+
+        test.Call(entity, "1");
+
+        Assert.DoesNotContain(test.Keys("seen/"), key => key.CreateRevision > before);
+    }
+
+    [Fact]
+    public async Task A_late_copy_from_a_clock_that_is_ahead_is_not_applied_again_however_short_the_window_is()
+    {
+        await using EntityCluster test = await StartAsync(configure: o => o.DuplicateWindow = TimeSpan.FromSeconds(1));
+        string entity = test.FindEntity(isLocal: false);
+        test.SetClockAhead(member: 0, TimeSpan.FromSeconds(30));
+        _network.Delays = items => items is [CallItem.Calls] ? [0.001, 69] : [0.001];
+
+        test.Call(entity, "1", id: "x");
+        await test.WaitAsync(80);
+
+        Assert.Equal("1", test.StateOf(entity));
+    }
+
+    [Fact]
+    public async Task Calls_that_are_declined_for_long_are_counted_and_the_log_says_why_once()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        Func<long> declined = test.Cluster.Members[1].Measure("entities.declined");
+        test.SetClockAhead(member: 0, TimeSpan.FromSeconds(50));
+
+        for (int i = 0; i < 100; i++)
+        {
+            test.Call(entity, "x");
+            await test.WaitAsync(1);
+        }
+
+        string line = Assert.Single(test.Cluster.Log.Select(one => $"{one}"), IsAboutDeclines);
+        Assert.Equal((true, 100), (line.Contains("clock", StringComparison.Ordinal), declined()));
+
+        static bool IsAboutDeclines(string line) => line.Contains("AO-JOB-0355", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, 8, false)]
+    [InlineData(false, 8, false)]
+    [InlineData(false, 20, true)]
+    public async Task A_call_waits_for_an_owner_that_answers_others_but_is_stored_before_it_times_out(
+        bool isLocal, int seconds, bool isStored)
+    {
+        await using EntityCluster test = await StartAsync();
+        string slow = test.FindEntity(isLocal);
+        string other = Enumerable.Range(0, 100).Select(number => $"other{number}")
+            .First(id => EntityHash.PartitionOf(id, 2) == EntityHash.PartitionOf(slow, 2));
+        test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(seconds), test.Cluster.Time);
+        long before = test.Cluster.Etcd.Revision;
+
+        Task<int> call = test.Begin(slow, new AppendLater("1"));
+        while (!call.IsCompleted)
+        {
+            test.Call(other, "x");
+            await test.WaitAsync(0.5);
+        }
+
+        Assert.Equal((1, isStored), (await call, test.Keys("seen/").Any(key => key.CreateRevision > before)));
+    }
+
+    [Fact]
+    public async Task A_flood_of_calls_to_one_entity_is_refused_rather_than_stored_and_leaves_room_for_others()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        Task<int>[] calls = [];
+
+        test.Cluster.Time.Inside(() => calls =
+        [
+            .. new int[10_000].Select(_ => test.Client.CallAsync<int>("hot", new Length())),
+            test.Client.CallAsync<int>("other", new Length()),
+        ]);
+        test.Cluster.Time.RunUntil(() => calls[^1].IsCompleted && calls[Limits.PendingGroups / 2].IsCompleted);
+
+        Assert.Empty(test.Keys("seen/"));
+        Assert.Equal("AO-JOB-0330", (await Assert.ThrowsAsync<JobException>(() => calls[^2])).Code);
+        Assert.Equal((0, 0), (await calls[Limits.PendingGroups / 2], await calls[^1]));
     }
 
     [Fact]

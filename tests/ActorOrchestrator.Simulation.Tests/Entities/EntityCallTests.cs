@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Simulation.Tests.Entities;
 public sealed class EntityCallTests
 {
     [Fact]
-    public async Task A_handler_that_throws_commits_nothing_and_its_exception_is_the_reply_of_its_id()
+    public async Task A_handler_that_throws_commits_nothing_and_leaves_its_id_free()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
         test.Call("a", "1");
@@ -26,8 +26,7 @@ public sealed class EntityCallTests
         await test.WaitAsync(5);
 
         Assert.Equal((typeof(FormatException).FullName, false), (first.ExceptionType, first.IsOutcomeUnknown));
-        Assert.Equal(first.Message, Assert.Throws<JobException>(() => test.Call("a", "2", id: "x")).Message);
-        test.Call("a", "3");
+        test.Call("a", "3", id: "x");
         Assert.Equal(("1 3", ""), (test.StateOf("a"), test.StateOf("b")));
     }
 
@@ -57,17 +56,6 @@ public sealed class EntityCallTests
         Assert.Equal((1, "1"), (Call(), test.StateOf("a")));
 
         int Call() => test.Run(client => client.CallAsync<int>("a", new AppendLater("1"), id: "x"));
-    }
-
-    [Fact]
-    public async Task A_call_with_the_id_of_an_enqueued_command_says_that_there_is_no_reply()
-    {
-        await using EntityCluster test = await EntityCluster.StartAsync();
-        test.Enqueue("a", new Append("1"), id: "x");
-
-        JobException failure = Assert.Throws<JobException>(() => test.Call("a", "1", id: "x"));
-
-        Assert.Contains("was enqueued or discarded, and has no reply", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -101,6 +101,9 @@ internal sealed class EntityCluster : IAsyncDisposable
         return WaitAsync(30);
     }
 
+    public void SetClockAhead(int member, TimeSpan time) =>
+        Cluster.Etcd.ClockOf(Cluster.Members[member].Name).Jump(time);
+
     /// <summary>An entity that the first member runs, or one that it does not run.</summary>
     public string FindEntity(bool isLocal) => Enumerable.Range(0, 100).Select(number => $"e{number}").First(id =>
         Cluster.Members[0].Process.Setting.Entities.Partitions.Find(Kind, EntityHash.Of(id)) is not null == isLocal);

@@ -13,9 +13,12 @@ public sealed class EntityLimitTests
     {
         await using EntityCluster test = await StartSmallAsync();
 
-        int created = CallUntilRefused(i => test.Call($"{i}", "x", id: "first"), "new entity");
+        int created = CallUntilRefused(i => test.Call($"{i}", "x", id: "first"), "new entity", isUnknown: true);
         Assert.Equal(2, test.Call("0", "x", id: "first"));
+        long revision = test.Cluster.Etcd.Revision;
         int changed = CallUntilRefused(i => test.Call($"{i}", "x"), "quota");
+        Assert.InRange(test.Keys("seen/").Count(key => key.CreateRevision > revision), 0, changed / 4);
+        Assert.Equal(2, test.Call("0", "x", id: "first"));
 
         Assert.InRange(changed, 2, created / 8);
         Assert.All(Enumerable.Range(0, created), i => Assert.True(test.Run(client => client.DeleteAsync($"{i}"))));
@@ -141,7 +144,7 @@ public sealed class EntityLimitTests
         return test;
     }
 
-    private static int CallUntilRefused(Action<int> call, string reason)
+    private static int CallUntilRefused(Action<int> call, string reason, bool isUnknown = false)
     {
         int count = 0;
         JobException refusal = Assert.Throws<JobException>(() =>
@@ -151,7 +154,7 @@ public sealed class EntityLimitTests
                 call(count);
             }
         });
-        Assert.Equal(("AO-JOB-0330", false), (refusal.Code, refusal.IsOutcomeUnknown));
+        Assert.Equal(("AO-JOB-0330", isUnknown), (refusal.Code, refusal.IsOutcomeUnknown));
         Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
         return count;
     }

@@ -35,17 +35,17 @@ public sealed class EntityRepairTests
             token = entity.Abandoned;
             return hung.Task;
         };
-        Assert.True(Assert.Throws<JobException>(() => Call()).IsOutcomeUnknown);
+        Task<int> call = test.Begin("a", new AppendLater("1"), id: "x");
+        await test.WaitAsync(20);
         InboxEntry running = Assert.Single(test.InboxOf("a").Entries);
 
         Assert.Equal(1, test.Run(client => client.DiscardDeadLettersAsync(running.Key)));
         test.Cluster.Time.Inside(hung.SetResult);
 
         Assert.NotNull(running.RunningSince);
-        Assert.Contains("discarded", Assert.Throws<JobException>(() => Call()).Message, StringComparison.Ordinal);
-        Assert.Equal((true, 1), (token.IsCancellationRequested, test.Call("a", "2")));
-
-        int Call() => test.Run(client => client.CallAsync<int>("a", new AppendLater("1"), id: "x"));
+        JobException failure = Assert.Throws<JobException>(() => test.Cluster.Time.Run(() => call));
+        Assert.Contains("discarded", failure.Message, StringComparison.Ordinal);
+        Assert.Equal((true, 1), (token.IsCancellationRequested, test.Call("a", "2", id: "x")));
     }
 
     [Fact]

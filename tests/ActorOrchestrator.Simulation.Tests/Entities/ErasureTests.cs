@@ -39,7 +39,6 @@ public sealed class ErasureTests
         Assert.Equal("Bob", Echo(test, bob, "", "short"));
         Assert.Equal(JobException.AlreadyAppliedCode, CodeOf(() => Echo(test, ann, Name, "short")));
         Assert.Equal(JobException.AlreadyAppliedCode, CodeOf(() => Echo(test, ann, Name, "long")));
-        Assert.Equal(JobException.HandlerFailedCode, CodeOf(() => Echo(test, ann, Name, "failed")));
         await test.SkipAsync(TimeSpan.FromDays(2));
         Assert.Equal((0, ""), (test.Run(client => client.RetryDeadLettersAsync()), test.StateOf(ann)));
     }

@@ -209,6 +209,36 @@ public sealed class IdWindowTests
         Assert.Equal("fac4d75282e3de358e8aaabbccdd01022b31", Convert.ToHexStringLower(page.Span));
     }
 
+    [Fact]
+    public void The_stored_form_of_fingerprints_does_not_change_and_is_an_entry_to_release_0_6_0()
+    {
+        var id = new HandledId(IdHash.OfId("a", "bc"), Tag: 0xaabbccdd, ByteString.Empty, OutlastsReply: true);
+        HandledId[] ids =
+        [
+            id with { Fingerprint = Fingerprint.OfType("bc", "Pay") },
+            id with { Fingerprint = Fingerprint.OfBody("bc", "Pay", "{}"u8) },
+        ];
+
+        ByteString page = IdPage.Append(ByteString.Empty, ids);
+
+        const string Entry = "fac4d75282e3de358e8aaabbccdd0100";
+        Assert.Equal($"{new string('0', 30)}047d767a27{Entry}{Entry}", Convert.ToHexStringLower(page.Span));
+        Assert.Equal(ids, IdPage.Parse(page));
+    }
+
+    [Fact]
+    public void Hardly_any_new_id_makes_a_partition_search_its_chunks()
+    {
+        const int Ids = 50_000;
+        var filter = new IdFilter(Ids);
+        IdHash[] hashes = [.. Enumerable.Range(0, 2 * Ids).Select(number => IdHash.OfId("a", $"{number}"))];
+
+        Array.ForEach(hashes[..Ids], filter.Add);
+
+        Assert.All(hashes[..Ids], hash => Assert.True(filter.MayHave(hash)));
+        Assert.InRange(hashes[Ids..].Count(filter.MayHave), 0, Ids / 200);
+    }
+
     private static KeyValue[] KeysOfIds(EntityCluster test)
     {
         string[] folders =

@@ -26,6 +26,10 @@ internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long As
     [JsonIgnore]
     public TimeSpan? DuplicateWindow { get; init; }
 
+    /// <summary>Whether its <see cref="Fingerprint"/> is to cover its body.</summary>
+    [JsonIgnore]
+    public bool IdCoversBody { get; init; }
+
     /// <summary>Tells a command to an entity from others with its id; 0 for none. It is part of the stamp, so the key
     /// of the id has it too.</summary>
     [JsonIgnore]

@@ -39,6 +39,6 @@ internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString V
     /// <summary>Whether the entity stores a reply, which is deleted with the key of the id.</summary>
     public bool IsCall { get; init; }
 
-    /// <summary>The entry of an earlier command with its id, which has failed.</summary>
-    public string? FailedEntry { get; init; }
+    /// <summary>The entry of an earlier call, from which it takes over the key of its id.</summary>
+    public string? ReplacedEntry { get; init; }
 }

@@ -60,6 +60,8 @@ internal sealed class Instruments : IDisposable
             "actororchestrator.entities.active", "{entity}", "Entities that have an actor in this process.");
         EntityActivations = _meter.CreateCounter<long>(
             "actororchestrator.entities.activations", "{activation}", "Actors that were started for entities.");
+        DeclinedCalls = _meter.CreateCounter<long>(
+            "actororchestrator.entities.declined", "{call}", "Direct calls that had to be stored, by reason.");
         ScheduleRuns = _meter.CreateCounter<long>(
             "actororchestrator.schedules.runs", "{run}", "Runs of schedules, by outcome.");
         Observe();
@@ -110,6 +112,8 @@ internal sealed class Instruments : IDisposable
     public UpDownCounter<long> EntitiesActive { get; }
 
     public Counter<long> EntityActivations { get; }
+
+    public Counter<long> DeclinedCalls { get; }
 
     public Counter<long> ScheduleRuns { get; }
 

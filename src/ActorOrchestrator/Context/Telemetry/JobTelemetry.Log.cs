@@ -59,6 +59,9 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 
     public void EntityPassivated(string kind) => instruments.EntitiesActive.Add(-1, Kind(kind));
 
+    public void CountDeclined(string kind, string reason, int calls) =>
+        instruments.DeclinedCalls.Add(calls, Kind(kind), new("reason", reason));
+
     public void RecordDelay(string kind, TimeSpan delay) =>
         instruments.JobCommandDelay.Record(Math.Max(0, delay.TotalSeconds), Kind(kind));
 
@@ -142,6 +145,12 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
             + "same cluster secret. The last failure: {Cause}",
         EventName = "OwnerUnreachable")]
     public partial void OwnerUnreachable(string code, string address, string cause);
+
+    [LoggerMessage(
+        358, LogLevel.Warning,
+        "{Code} For 30 seconds, most direct calls to {Kind} had to be stored, because {Reason}.",
+        EventName = "CallsDeclined")]
+    public partial void CallsDeclined(string code, string kind, string reason);
 
     [LoggerMessage(
         318, LogLevel.Warning, "{Code} {Count} more such lines about {Kind} were left out.",

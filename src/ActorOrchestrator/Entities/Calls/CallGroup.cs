@@ -12,6 +12,8 @@ internal sealed class CallGroup : ICallGroup
     private readonly SendQueue _queue;
     private readonly OutgoingCommand?[] _unanswered;
     private int _left;
+    private OwnerActivity? _owner;
+    private long _answers;
 
     public CallGroup(SendQueue queue, List<OutgoingCommand> calls)
     {
@@ -30,10 +32,24 @@ internal sealed class CallGroup : ICallGroup
 
     public IReadOnlyList<StoredMessage> Calls { get; }
 
-    /// <summary>Called once, with whether the owner has not answered in time.</summary>
-    public Action<bool>? OnEnded { get; set; }
+    /// <summary>Called once.</summary>
+    public Action<GroupEnd>? OnEnded { get; set; }
 
     public ITimer? Timer { get; set; }
+
+    /// <summary>Called when it is sent.</summary>
+    public void Watch(OwnerActivity owner)
+    {
+        Volatile.Write(ref _answers, owner.Answers);
+        Volatile.Write(ref _owner, owner);
+    }
+
+    /// <summary>Whether its owner has answered anything since it was sent, or since the last check.</summary>
+    public bool CheckOwner()
+    {
+        long answers = Volatile.Read(ref _owner)?.Answers ?? 0;
+        return Interlocked.Exchange(ref _answers, answers) != answers;
+    }
 
     public void OnReply(int index, ByteString reply)
     {
@@ -83,5 +99,20 @@ internal enum GroupEnd
 
     /// <summary>The owner has stopped, or a command that must be stored waits behind the calls.</summary>
     Interrupted,
+
+    /// <summary>The owner answers nothing.</summary>
     Silent,
+
+    /// <summary>The owner answers others, but the calls must be stored before they time out.</summary>
+    Slow,
+}
+
+/// <summary>Shows whether the process of an owner answers at all. Thread-safe.</summary>
+internal sealed class OwnerActivity
+{
+    private long _answers;
+
+    public long Answers => Volatile.Read(ref _answers);
+
+    public void OnAnswer() => Interlocked.Increment(ref _answers);
 }

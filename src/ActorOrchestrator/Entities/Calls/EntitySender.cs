@@ -13,15 +13,15 @@ namespace ActorOrchestrator.Entities.Calls;
 internal sealed class EntitySender(
     OrchestratorSetting setting, EnqueueClient store, Func<string, long, Action<CallGroup>?> findRoute)
 {
-    private static readonly TimeSpan MaxPatience = TimeSpan.FromSeconds(1);
-
     private readonly SendQueues _queues = new(setting, findRoute);
     private readonly StoredCalls _stored = new(setting, (EntityInboxKeys)store.Keys, store);
+    private readonly IdKeyClient _ids = new(setting, (EntityInboxKeys)store.Keys);
+
+    // Of the calls that wait for a direct reply, or for their turn to be sent.
+    private int _directCalls;
     private int _directWeight;
 
     private OrchestratorSetting Setting => setting;
-
-    private EnqueueClient Store => store;
 
     /// <inheritdoc cref="EnqueueClient.SendAsync" path="/returns|/exception"/>
     public Task<bool> EnqueueAsync(JobKind kind, OutgoingMessage command, CancellationToken cancel)
@@ -37,26 +37,63 @@ internal sealed class EntitySender(
         JobKind kind, OutgoingMessage message, TimeSpan timeout, Func<Task>? onWaiting, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
-        var call = new Call(this, kind, message, setting.Now + timeout, cancel) { OnWaiting = onWaiting };
 
         // Only stored calls show who waits for whom, and only the key of an id can wait for the end of a retry.
         bool needsStore = onWaiting is not null || message.Hold is not null;
-        bool hasRoom = Interlocked.Add(ref _directWeight, message.Weight) <= Limits.PendingGroups;
-        if (hasRoom && !needsStore)
+
+        // The store holds large commands more cheaply than the memory does.
+        bool hasRoom = message.Weight == 1 || Volatile.Read(ref _directWeight) + message.Weight <= Limits.PendingGroups;
+        TimeSpan now = setting.Now;
+        var call = new Call(this, kind, message, now + timeout, cancel)
         {
-            // The rest of the timeout is for storing it, since a call that times out must be in the inbox.
-            call.Patience = TimeSpan.FromTicks(Math.Clamp(timeout.Ticks / 4, 0, MaxPatience.Ticks));
+            OnWaiting = onWaiting,
+            Patience = hasRoom && !needsStore ? Patience.Of(timeout, now) : null,
+        };
+        int freePlaces = 0;
+        if (call.Patience is not null)
+        {
+            freePlaces = Limits.PendingGroups + 1 - Interlocked.Increment(ref _directCalls);
+            Interlocked.Add(ref _directWeight, message.Weight);
         }
 
         try
         {
-            _queues.Add(kind.Name, call);
-            return await call.Done.Task.WaitAsync(cancel).ConfigureAwait(false);
+            _queues.Add(kind.Name, call, freePlaces);
         }
-        finally
+        catch (JobException)
         {
-            Interlocked.Add(ref _directWeight, -message.Weight);
+            call.LeaveDirectPath();
+            setting.Telemetry.Jobs.CountCommand(kind.Name, "refused");
+            throw;
         }
+
+        return await call.Done.Task.WaitAsync(cancel).ConfigureAwait(false);
+    }
+
+    /// <returns>False for a repetition.</returns>
+    private async Task<bool> StoreAsync(JobKind kind, OutgoingMessage command, CancellationToken cancel)
+    {
+        while (!await store.SendAsync(command, kind.Options, revived: null, cancel).ConfigureAwait(false))
+        {
+            IdHolder? holder = await JobClient.Guarded(mayWrite: false, () => _ids.ReadAsync(command))
+                .ConfigureAwait(false);
+            if (holder is not (null or IdHolder.Failed) && !IdKeyClient.IsRepetition(command, holder))
+            {
+                throw await JobClient.Guarded(mayWrite: false, () => _ids.RefusalOfAsync(command, holder))
+                    .ConfigureAwait(false);
+            }
+
+            // A call that is waiting may still fail, and is not retried then. If it succeeds, the partition ignores
+            // this command.
+            if (holder is not (null or IdHolder.Failed or IdHolder.Waiting { IsCall: true }))
+            {
+                return false;
+            }
+
+            command = command with { ReplacedEntry = holder?.Entry };
+        }
+
+        return true;
     }
 
     private sealed class Enqueued(EntitySender sender, JobKind kind, OutgoingMessage message, CancellationToken cancel)
@@ -69,7 +106,7 @@ internal sealed class EntitySender(
 
         private async Task StoreAsync(Action onSettled)
         {
-            Task<bool> storing = sender.Store.SendAsync(Message, kind.Options, revived: null, cancel);
+            Task<bool> storing = sender.StoreAsync(kind, Message, cancel);
             await ((Task)storing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             onSettled();
             Done.SetFromTask(storing);
@@ -80,14 +117,30 @@ internal sealed class EntitySender(
         EntitySender sender, JobKind kind, OutgoingMessage message, TimeSpan deadline, CancellationToken cancel)
         : OutgoingCommand(message)
     {
+        private const string MayBeApplied = "The entity's owner may have applied it.";
+
         public TaskCompletionSource<ByteString?> Done { get; } = new(sender.Setting.Continuations);
 
         public Func<Task>? OnWaiting { get; init; }
 
-        public override void Store(Action onSettled) => _ = StoreAsync(onSettled);
+        public override void Store(Action onSettled)
+        {
+            LeaveDirectPath();
+            _ = StoreAsync(onSettled);
+        }
+
+        public void LeaveDirectPath()
+        {
+            if (Patience is not null)
+            {
+                Interlocked.Decrement(ref sender._directCalls);
+                Interlocked.Add(ref sender._directWeight, -Message.Weight);
+            }
+        }
 
         public override void OnDirectReply(ByteString reply)
         {
+            LeaveDirectPath();
             sender.Setting.Telemetry.Jobs.CountCommand(kind.Name, "direct");
             Done.SetResult(reply);
         }
@@ -99,7 +152,8 @@ internal sealed class EntitySender(
             if (now - SentAt is { } age && !IdRetention.MayStoreCopy(age, window))
             {
                 onSettled();
-                Done.SetException(Unknown("AO-JOB-0322", "This process was paused during the call.", cause: null));
+                Done.SetException(new JobException(
+                    "AO-JOB-0322", $"This process was paused during the call. {MayBeApplied}", isOutcomeUnknown: true));
                 return;
             }
 
@@ -111,7 +165,7 @@ internal sealed class EntitySender(
             }
             catch (JobException failure) when (SentAt is not null && !failure.IsOutcomeUnknown)
             {
-                Done.SetException(Unknown(failure.Code, failure.Message[failure.Code.Length..].Trim(), failure));
+                Done.SetException(failure.WithUnknownOutcome(MayBeApplied));
             }
             catch (OperationCanceledException) when (cancel.IsCancellationRequested)
             {
@@ -122,8 +176,5 @@ internal sealed class EntitySender(
                 Done.SetException(failure);
             }
         }
-
-        private static JobException Unknown(string code, string reason, Exception? cause) =>
-            new(code, $"{reason} The entity's owner may have applied it.", isOutcomeUnknown: true, cause);
     }
 }

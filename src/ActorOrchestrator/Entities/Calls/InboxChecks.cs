@@ -2,6 +2,7 @@ using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Entities.Calls;
 
@@ -10,7 +11,8 @@ namespace ActorOrchestrator.Entities.Calls;
 /// <remarks>A command that was confirmed before a call was made may not have come through its partition's watch yet.
 /// The call must not overtake it, and a handler cannot be undone. So the inbox is read before the handler runs.
 /// </remarks>
-internal sealed class InboxChecks(LocalPartitions partitions, ICommitStore store, StoreSpace space)
+internal sealed class InboxChecks(
+    LocalPartitions partitions, ICommitStore store, StoreSpace space, DeclineLog declines)
 {
     private const int MaxOperations = 128;
 
@@ -22,24 +24,21 @@ internal sealed class InboxChecks(LocalPartitions partitions, ICommitStore store
         List<Part> parts = [];
         foreach (ICallGroup group in groups)
         {
-            if (partitions.Find(group.Kind, group.Hash) is not { } partition)
+            if (partitions.Find(group.Kind, group.Hash) is { } partition && !partition.IsCrowded(group.Entity))
             {
-                group.OnDeclined(Decline.NotOwner);
-            }
-            else if (partition.IsCrowded(group.Entity))
-            {
-                group.OnDeclined(Decline.Busy);
+                parts.Add(new Part(this, group, partition.Keys));
             }
             else
             {
-                parts.Add(new Part(group, ReadsOf(partition.Keys, group)));
+                Pass(new CheckedCalls(group, NewestCommand: 0, Obstacle.Backlog));
             }
         }
 
         Reader.AddRange(parts);
     }
 
-    private static List<RequestOp> ReadsOf(EntityKeys keys, ICallGroup group)
+    /// <returns>The newest command, the entity's key if that is wanted, and the keys of the ids.</returns>
+    private static List<RequestOp> ReadsOf(EntityKeys keys, ICallGroup group, bool readsRecord)
     {
         KeyRange commands = keys.Commands(group.Hash);
         var newest = new RangeRequest
@@ -52,6 +51,11 @@ internal sealed class InboxChecks(LocalPartitions partitions, ICommitStore store
             SortOrder = RangeRequest.Types.SortOrder.Descend,
         };
         List<RequestOp> reads = [Op.Get(newest)];
+        if (readsRecord)
+        {
+            reads.Add(TxnParts.Count(KeyRange.Single(keys.Record(group.Entity))));
+        }
+
         foreach (StoredMessage call in group.Calls)
         {
             // An id has a key while its command waits or is a dead letter, while a retry needs it, and if release 0.5.0
@@ -67,49 +71,63 @@ internal sealed class InboxChecks(LocalPartitions partitions, ICommitStore store
 
     private async Task ReadAsync(List<Part> parts)
     {
+        await space.CheckAsync().ConfigureAwait(false);
+
+        // A store that is nearly full takes the same calls as on the stored path, which would only fill it faster.
+        bool isNearlyFull = space.IsNearlyFull;
+        bool isFull = space.Share >= EntityDestination.MaxShareForExistingEntities;
         var request = new TxnRequest();
-        List<Part> sent = [];
-        foreach (Part part in parts.TakeWhile(part => request.Success.Count + part.Reads.Count <= MaxOperations))
+        List<(Part Part, int Reads)> sent = [];
+        foreach (Part part in parts)
         {
-            request.Success.AddRange(part.Reads);
-            sent.Add(part);
+            List<RequestOp> reads = ReadsOf(part.Keys, part.Group, readsRecord: isNearlyFull);
+            if (request.Success.Count + reads.Count > MaxOperations)
+            {
+                break;
+            }
+
+            request.Success.AddRange(reads);
+            sent.Add((part, reads.Count));
         }
 
-        await space.CheckAsync().ConfigureAwait(false);
-        space.Spend(sent.Sum(part => part.Group.Calls.Count), mayWriteState: true);
+        space.Spend(sent.Sum(one => one.Part.Group.Calls.Count), mayWriteState: true);
         TxnResponse answer = await store.TxnAsync(request).ConfigureAwait(false);
         int first = 0;
-        foreach (Part part in sent)
+        foreach ((Part part, int reads) in sent)
         {
-            bool hasKey = false;
-            for (int index = first + 1; index < first + part.Reads.Count; index++)
+            bool isNewEntity = isNearlyFull && answer.Responses[first + 1].ResponseRange.Count == 0;
+            Obstacle? obstacle = isFull || isNewEntity ? Obstacle.Full : null;
+            for (int index = first + (isNearlyFull ? 2 : 1); index < first + reads; index++)
             {
-                hasKey |= answer.Responses[index].ResponseRange.Count > 0;
+                obstacle = answer.Responses[index].ResponseRange.Count > 0 ? Obstacle.Id : obstacle;
             }
 
             part.IsSettled = true;
-            Pass(part.Group, answer.Responses[first].ResponseRange, mustBeStored: hasKey || space.IsNearlyFull);
-            first += part.Reads.Count;
+            long newest = answer.Responses[first].ResponseRange.Kvs is [var command] ? command.CreateRevision : 0;
+            Pass(new CheckedCalls(part.Group, newest, obstacle));
+            first += reads;
         }
     }
 
-    private void Pass(ICallGroup group, RangeResponse commands, bool mustBeStored)
+    private void Pass(CheckedCalls calls)
     {
-        if (mustBeStored)
+        if (partitions.Find(calls.Group.Kind, calls.Group.Hash) is { } partition)
         {
-            group.OnDeclined(Decline.Busy);
-        }
-        else if (partitions.Find(group.Kind, group.Hash) is { } partition)
-        {
-            partition.Receive(group, commands.Kvs is [var newest] ? newest.CreateRevision : 0);
+            partition.Receive(calls);
         }
         else
         {
-            group.OnDeclined(Decline.NotOwner);
+            Refuse(calls.Group, Decline.NotOwner, Obstacle.Moved);
         }
     }
 
-    private sealed record Part(ICallGroup Group, List<RequestOp> Reads) : IGroupPart
+    private void Refuse(ICallGroup group, Decline reason, Obstacle obstacle)
+    {
+        declines.OnDeclined(group.Kind, group.Calls.Count, obstacle);
+        group.OnDeclined(reason);
+    }
+
+    private sealed record Part(InboxChecks Checks, ICallGroup Group, EntityKeys Keys) : IGroupPart
     {
         public string ContestedKey => Group.Calls[0].Name;
 
@@ -127,7 +145,7 @@ internal sealed class InboxChecks(LocalPartitions partitions, ICommitStore store
         {
             if (!IsSettled)
             {
-                Group.OnDeclined(Decline.Busy);
+                Checks.Refuse(Group, Decline.Busy, Obstacle.Etcd);
             }
         }
     }

@@ -29,7 +29,11 @@ internal interface ICallReceiver
     /// </summary>
     bool IsCrowded(string entity);
 
-    /// <param name="newestCommand">The revision at which the entity's newest waiting command was stored, or 0 for none,
-    /// as read after the calls had arrived.</param>
-    void Receive(ICallGroup group, long newestCommand);
+    void Receive(CheckedCalls calls);
 }
+
+/// <summary>Direct calls, and what was read after they had arrived.</summary>
+/// <param name="NewestCommand">The revision at which the entity's newest waiting command was stored; 0 for none.
+/// </param>
+/// <param name="Obstacle">Null unless the calls must not run.</param>
+internal readonly record struct CheckedCalls(ICallGroup Group, long NewestCommand, Obstacle? Obstacle);

@@ -113,7 +113,7 @@ internal sealed class RemoteCalls : IAsyncDisposable
     private sealed class Peer(RemoteCalls calls, string address)
     {
         private readonly Lock _lock = new();
-        private long _frames;
+        private readonly OwnerActivity _activity = new();
         private TimeSpan? _pingedAt;
         private TimeSpan? _reportAt;
 
@@ -125,7 +125,7 @@ internal sealed class RemoteCalls : IAsyncDisposable
         {
             lock (_lock)
             {
-                _frames++;
+                _activity.OnAnswer();
                 _reportAt = null;
                 IsAnswering = true;
             }
@@ -159,14 +159,12 @@ internal sealed class RemoteCalls : IAsyncDisposable
         private void SendGroup(CallGroup group)
         {
             long number = Interlocked.Increment(ref calls._lastGroup);
-            long frames = Volatile.Read(ref _frames);
+            group.Watch(_activity);
             calls._groups[number] = group;
-            group.OnEnded = isSilent =>
+            group.OnEnded = end =>
             {
                 calls._groups.TryRemove(number, out _);
-
-                // An owner that has answered others meanwhile only has a slow entity.
-                if (isSilent && frames == Volatile.Read(ref _frames))
+                if (end is GroupEnd.Silent)
                 {
                     IsAnswering = false;
                 }

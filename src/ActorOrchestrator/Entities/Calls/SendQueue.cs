@@ -10,9 +10,6 @@ namespace ActorOrchestrator.Entities.Calls;
 /// no reply, which are stored too.</remarks>
 internal sealed class SendQueue(SendQueues all, string kind, string entity)
 {
-    // More would wait for several groups, without being stored within their timeout.
-    private const int MaxWaiting = 2 * CallGroup.MaxCalls;
-
     // With its names, a group stays below the size of a frame.
     private const int MaxGroupBytes = 72 * 1024;
 
@@ -21,6 +18,7 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
     private CallGroup? _group;
     private GroupEnd? _groupEnd;
     private int _unconfirmed;
+    private bool _mustStoreWaiting;
     private bool _isRunning;
     private bool _isRemoved;
 
@@ -30,11 +28,12 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
 
     public long Hash { get; } = EntityHash.Of(entity);
 
-    private bool MustStoreWaiting => _waiting.Count > MaxWaiting || _waiting.Exists(one => one.Patience is null);
-
+    /// <param name="freePlaces">For the direct calls of this process.</param>
     /// <returns>False if the queue was empty and has been removed.</returns>
-    public bool TryAdd(OutgoingCommand command)
+    /// <exception cref="JobException">Too many calls are waiting.</exception>
+    public bool TryAdd(OutgoingCommand command, int freePlaces)
     {
+        bool isRefused;
         lock (_lock)
         {
             if (_isRemoved)
@@ -42,11 +41,18 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
                 return false;
             }
 
-            _waiting.Add(command);
+            // However many entities are flooded, as many places stay free as each of them has.
+            isRefused = command.Patience is not null && _waiting.Count >= freePlaces;
+            if (!isRefused)
+            {
+                _waiting.Add(command);
+                _mustStoreWaiting |= command.Patience is null;
+            }
         }
 
         Run();
-        return true;
+        return !isRefused ? true : throw new JobException(
+            JobException.InboxFullCode, $"Too many calls of this process wait for replies to call {kind}/{entity}.");
     }
 
     public void End(CallGroup group, GroupEnd end)
@@ -110,7 +116,7 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
 
     private Action? NextWithGroup(CallGroup group)
     {
-        if (_groupEnd is null && !MustStoreWaiting)
+        if (_groupEnd is null && !_mustStoreWaiting)
         {
             return null;
         }
@@ -125,17 +131,25 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
         }
 
         // They would only wait for the same slow owner.
-        if (end is GroupEnd.Silent)
+        if (end is GroupEnd.Silent or GroupEnd.Slow)
         {
-            stored.AddRange(_waiting);
-            _waiting.Clear();
+            stored.AddRange(TakeWaiting());
         }
 
         _unconfirmed += stored.Count;
         return () =>
         {
             group.Timer?.Dispose();
-            group.OnEnded?.Invoke(end is GroupEnd.Silent);
+            group.OnEnded?.Invoke(end);
+            if (end is GroupEnd.Answered)
+            {
+                all.Declines.OnTaken(kind, group.Calls.Count);
+            }
+            else if (end is GroupEnd.Slow)
+            {
+                all.Declines.OnDeclined(kind, stored.Count, Obstacle.Slow);
+            }
+
             Store(stored);
         };
     }
@@ -153,12 +167,20 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
             return null;
         }
 
-        if (MustStoreWaiting || all.FindRoute(this) is not { } send)
+        bool isLate = _waiting[0].Patience?.End <= all.Now;
+        if (_mustStoreWaiting || isLate || all.FindRoute(this) is not { } send)
         {
-            List<OutgoingCommand> stored = [.. _waiting];
-            _waiting.Clear();
+            List<OutgoingCommand> stored = TakeWaiting();
             _unconfirmed += stored.Count;
-            return () => Store(stored);
+            return () =>
+            {
+                if (isLate)
+                {
+                    all.Declines.OnDeclined(kind, stored.Count, Obstacle.Slow);
+                }
+
+                Store(stored);
+            };
         }
 
         if (_unconfirmed > 0)
@@ -173,12 +195,33 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
         CallGroup group = _group = new CallGroup(this, calls);
         return () =>
         {
-            TimeSpan now = all.Time.GetElapsedTime(0);
+            TimeSpan now = all.Now;
             calls.ForEach(call => call.SentAt = now);
+            Patience patience = calls[0].Patience!.Value;
             group.Timer = all.Time.CreateTimer(
-                _ => End(group, GroupEnd.Silent), state: null, calls[0].Patience!.Value, Timeout.InfiniteTimeSpan);
+                _ => OnUnanswered(group, patience), state: null, patience.Silence, period: patience.Silence);
             send(group);
         };
+    }
+
+    private void OnUnanswered(CallGroup group, Patience patience)
+    {
+        if (!group.CheckOwner())
+        {
+            End(group, GroupEnd.Silent);
+        }
+        else if (all.Now >= patience.End)
+        {
+            End(group, GroupEnd.Slow);
+        }
+    }
+
+    private List<OutgoingCommand> TakeWaiting()
+    {
+        List<OutgoingCommand> taken = [.. _waiting];
+        _waiting.Clear();
+        _mustStoreWaiting = false;
+        return taken;
     }
 
     private void Store(List<OutgoingCommand> commands) => commands.ForEach(command => command.Store(OnConfirmed));
@@ -192,7 +235,13 @@ internal sealed class SendQueues(OrchestratorSetting setting, Func<string, long,
 
     public TimeProvider Time => setting.Time;
 
-    public void Add(string kind, OutgoingCommand command)
+    public TimeSpan Now => setting.Now;
+
+    /// <summary>Of the calls that this process makes.</summary>
+    public DeclineLog Declines { get; } = new(setting);
+
+    /// <inheritdoc cref="SendQueue.TryAdd" path="/param|/exception"/>
+    public void Add(string kind, OutgoingCommand command, int freePlaces = 0)
     {
         SendQueue queue;
         do
@@ -200,7 +249,7 @@ internal sealed class SendQueues(OrchestratorSetting setting, Func<string, long,
             queue = _queues.GetOrAdd(
                 (kind, command.Message.Entity!), static (key, all) => new SendQueue(all, key.Kind, key.Entity), this);
         }
-        while (!queue.TryAdd(command));
+        while (!queue.TryAdd(command, freePlaces));
     }
 
     /// <summary>Runs behind all work that the thread pool has by now.</summary>

@@ -37,8 +37,9 @@ internal sealed class EntityCommand(StoredMessage entry)
         ? _idHash ??= Ids.IdHash.OfId(entity, id)
         : null;
 
-    /// <summary>Null unless it is a call.</summary>
-    public IdHash? StampHash => Entry.Header?.Callers is null ? null : _stampHash ??= Ids.IdHash.OfStamp(Entry.Stamp);
+    /// <summary>Null for an enqueued command without an id, whose key refuses all its copies.</summary>
+    public IdHash? StampHash =>
+        Entry.Header?.Callers is null && IdHash is null ? null : _stampHash ??= Ids.IdHash.OfStamp(Entry.Stamp);
 
     /// <summary>What is remembered with its id. A dead letter that is retried and a command of release 0.6.0 have none
     /// in their stamps.</summary>

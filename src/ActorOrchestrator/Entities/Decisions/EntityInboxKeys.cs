@@ -45,6 +45,12 @@ internal sealed class EntityInboxKeys(string root) : InboxKeys(root, Folder)
 
     public override string ReplyOf(string entry) => Reply(StampOf(entry));
 
+    // The key of a call stays, because it leads to the failure.
+    public override string? IdKeyToFree(string path, StoredMessage entry) =>
+        entry.Header is { Id: { } id, Entity: { } entity, Callers: null, Reminder: null }
+            ? Seen(path, SeenNameAt(entity, IdText.Escape(id)))
+            : null;
+
     /// <summary>The prefix of the replies to all calls of the process that has made a stamp.</summary>
     public string RepliesTo(string stamp) => $"{Entities}reply/{(stamp.Length >= 24 ? stamp[16..24] : "")}/";
 

@@ -34,16 +34,13 @@ internal static class StoredReply
     /// caller of release 0.6.0 understands it too.</summary>
     public static ByteString IdTaken { get; } = ByteString.CopyFromUtf8("!ao:id-taken");
 
-    /// <summary>Stored for an enqueued command that was given up, so that its id is free again.</summary>
-    public static ByteString GivenUp { get; } = ByteString.CopyFromUtf8("!ao:given-up");
-
     /// <summary>The reply to an import whose entity has that very state already.</summary>
     public static ByteString SameState { get; } = ByteString.CopyFromUtf8("+same");
 
     /// <summary>Says only whether the call was applied.</summary>
     public static ByteString Erased(ByteString reply)
     {
-        bool hasNoData = reply.IsEmpty || reply == None || reply == IdTaken || reply == GivenUp
+        bool hasNoData = reply.IsEmpty || reply == None || reply == IdTaken
             || reply == OfOrder(hasChanged: true) || reply == OfOrder(hasChanged: false);
         if (hasNoData)
         {

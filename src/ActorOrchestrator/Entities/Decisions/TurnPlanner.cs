@@ -242,6 +242,11 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private void Withdraw(TurnChanges changes, EntityCommand command, ByteString failure)
     {
         Acknowledge(changes, command, failure);
+        if (keys.Inbox.IdKeyToFree(keys.Address, command.Entry) is { } idKey)
+        {
+            changes.Writes[idKey] = null;
+        }
+
         if (command.Entry.Header is { OnFailure: { } notice } header)
         {
             var told = new Envelope(EntityInboxKeys.AddressOf(notice.Kind), notice.Type, notice.Body, Ask: 0)
@@ -303,15 +308,15 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         // A command that has failed has changed nothing, so it does not use up its id.
         if (command.IdHash is { } id && !StoredReply.IsFailure(reply))
         {
-            changes.Retention = IdRetention.OfId(IdRetention.WindowOf(header));
             ByteString kept = header.Callers is null ? ByteString.Empty : reply;
+            changes.Retention = IdRetention.OfId(header);
             changes.Handled =
                 new HandledId(id, tag, kept, changes.Retention.OutlastsReply) { Fingerprint = command.Fingerprint };
         }
         else if (command.StampHash is { } stamp)
         {
             changes.Retention = IdRetention.OfAttempt;
-            changes.Handled = new HandledId(stamp, tag, reply, changes.Retention.OutlastsReply);
+            changes.Handled = new HandledId(stamp, tag, reply, IdRetention.OfAttempt.OutlastsReply);
         }
     }
 
@@ -326,10 +331,6 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         if (entry.Header!.Callers is not null)
         {
             writes[keys.Inbox.Reply(entry.Stamp)] = reply;
-        }
-        else if (entry.Header is { Id: not null, Reminder: null } && StoredReply.IsFailure(reply))
-        {
-            writes[keys.Inbox.Reply(entry.Stamp)] = StoredReply.GivenUp; // It expires with the key of the id.
         }
     }
 

@@ -7,13 +7,13 @@ public interface IEntity<TState>
 {
     /// <summary>Sends a command, and waits until its handler is committed.</summary>
     /// <param name="command">Up to 64 KiB when it is encoded.</param>
-    /// <param name="id">A command with the same id is applied once within the duplicate window.</param>
+    /// <param name="id">A command with the same id is applied once within the duplicate window, and one of another
+    /// type is refused.</param>
     /// <param name="deadline">From this time on, by the clock of the entity's process, the handler does not begin.
     /// </param>
     /// <param name="cancel">Ends only the wait.</param>
     /// <exception cref="JobException">AO-JOB-0323: the handler has thrown. AO-JOB-0326: the deadline has passed. In
-    /// both cases nothing has changed. If <see cref="JobException.IsOutcomeUnknown"/> is true, repeat the call with its
-    /// id.</exception>
+    /// both cases nothing has changed. After any failure, repeat the call with the same id.</exception>
     Task<TReply> CallAsync<TReply>(
         IEntityCommand<TState, TReply> command, string? id = null, DateTimeOffset? deadline = null,
         CancellationToken cancel = default);

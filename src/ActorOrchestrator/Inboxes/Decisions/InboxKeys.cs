@@ -101,6 +101,10 @@ internal class InboxKeys(string root, string folder = "")
     /// <summary>The key that is deleted together with the key of the entry's id; null if there is none.</summary>
     public virtual string? ReplyOf(string entry) => null;
 
+    /// <summary>The key that is deleted when an entry is given up or discarded, so that its id can be used again; null
+    /// if there is none.</summary>
+    public virtual string? IdKeyToFree(string path, StoredMessage entry) => null;
+
     /// <summary>The keys of which one exists while a message may be delivered: as its entry, as a dead letter, or as
     /// the retry of that.</summary>
     /// <param name="seenName">See <see cref="SeenName"/>.</param>

@@ -97,8 +97,9 @@ internal static class JobCatalogue
             "AO-JOB-0321",
             "A message was not delivered.",
             "Its receiver is paused, finished, failed or not an actor, did not run in time, has a full mailbox, or was "
-                + "lost before it began the message.",
-            "It is safe to send it again."),
+                + "lost before it began the message. For an entity, a different command has its id, or the call would "
+                + "close a cycle.",
+            "It is safe to send a message to a job again. Give each command to an entity its own id."),
         new(
             "AO-JOB-0322",
             "A message may have been delivered, and has no reply.",
@@ -137,7 +138,7 @@ internal static class JobCatalogue
             "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
                 + "handled, or a job does not run.",
             "Find the backlog with ao inbox list. Let its job run, discard dead letters, or raise the limit that the "
-                + "message names. It is safe to send the command again."),
+                + "message names. Then send the command again, with the same id."),
         new(
             "AO-JOB-0331",
             "The delivery of a durable command or a reminder has failed.",
@@ -247,6 +248,12 @@ internal static class JobCatalogue
             "An export has only states. An unfinished transfer, or a hold that a reminder releases, would be lost.",
             "Stop the callers, and export when nothing is left; `ao inbox list` shows what waits. To move everything, "
                 + "use `ao store snapshot save`. To accept the loss, add --states-only."),
+        new(
+            "AO-JOB-0355",
+            "Most direct calls to a kind of entities are stored instead.",
+            "The message has the reason. The calls still work, but are slower, and write four times as much to etcd.",
+            "Synchronize the clocks, make room in etcd, find the backlog with ao inbox list, or add hosts, as the "
+                + "reason says."),
         new(
             "AO-JOB-0360",
             "A process has more jobs than it can hand over within DrainTimeout.",

@@ -124,6 +124,7 @@ internal static class IdPage
             ids[at].Fingerprint.Write(fingerprints.AsSpan(at * Fingerprint.Bytes));
         }
 
-        return [new(Hash: default, Tag: 0, UnsafeByteOperations.UnsafeWrap(fingerprints), OutlastsReply: false), .. ids];
+        ByteString stored = UnsafeByteOperations.UnsafeWrap(fingerprints);
+        return [new HandledId(Hash: default, Tag: 0, stored, OutlastsReply: false), .. ids];
     }
 }

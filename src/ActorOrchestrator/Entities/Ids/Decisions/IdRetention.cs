@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Entities.Ids;
 /// <summary>Decides how long an id and its reply last. Pure.</summary>
 /// <remarks>
 /// <para>A partition remembers an applied command by its id: for a day, and its reply for ten minutes. If the sender
-/// has a window, both last that long. A call that has failed or has no id is remembered by its stamp, so that only a
+/// has a window, both last that long. A failure, and a call without an id, is remembered by its stamp, so that only a
 /// copy of that very attempt is recognized.</para>
 /// <para>A stored command also has a key for its id. Retried work extends that with an <c>IdHold</c>.</para>
 /// </remarks>
@@ -28,12 +28,19 @@ internal readonly record struct IdRetention(TimeSpan ReplyWindow, bool OutlastsR
     /// <summary>Of a stamp. It must be known when a caller stores its call after a direct attempt.</summary>
     public static IdRetention OfAttempt { get; } = new(TimeSpan.FromMinutes(2), OutlastsReply: false);
 
-    /// <param name="window">The sender's; null for the default.</param>
-    public static IdRetention OfId(TimeSpan? window) => new(window ?? DefaultReplyWindow, OutlastsReply: window is null);
+    /// <summary>Of the id of a command that was applied.</summary>
+    public static IdRetention OfId(MessageHeader command)
+    {
+        if (WindowOf(command) is not { } window)
+        {
+            return new IdRetention(DefaultReplyWindow, OutlastsReply: true);
+        }
 
-    /// <summary>The sender's window, as a command has it.</summary>
-    public static TimeSpan? WindowOf(MessageHeader command) =>
-        command.WindowSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+        // The key of an enqueued command lasts for its whole window. The partition must only recognize a direct call
+        // that had looked for that key just before it was stored.
+        bool hasKey = command.Callers is null;
+        return hasKey && window > OfAttempt.ReplyWindow ? OfAttempt : new IdRetention(window, OutlastsReply: false);
+    }
 
     /// <summary>For how long its caller may make the handler of a command run again; null if nobody may.</summary>
     /// <remarks>That handler then needs the replies to its own calls, or it could never succeed. So this is their
@@ -53,10 +60,7 @@ internal readonly record struct IdRetention(TimeSpan ReplyWindow, bool OutlastsR
     /// request. The sender of an enqueued command gets no reply, so it learns of a repetition only from the key.
     /// </summary>
     public static TimeSpan KeyWindowOf(bool isCall, TimeSpan? window) =>
-        isCall ? TimeSpan.Zero : OfId(window).ReplyWindow;
-
-    /// <summary>Whether the partition certainly knows an id that was applied this long ago.</summary>
-    public static bool IsRemembered(TimeSpan age, TimeSpan? window) => age < (window ?? DefaultWindow);
+        isCall ? TimeSpan.Zero : window ?? DefaultReplyWindow;
 
     /// <summary>Whether a caller may still store a call that it has sent directly this long ago. A process that was
     /// frozen must not, because the owner may have forgotten the direct attempt.</summary>
@@ -80,9 +84,12 @@ internal readonly record struct IdRetention(TimeSpan ReplyWindow, bool OutlastsR
 
         // However short the window is, no owner may admit a copy of a direct call after another has forgotten it.
         DateTimeOffset lastCopy = (sentAt < now + MaxDirectAge ? sentAt : now + MaxDirectAge) + MaxDirectAge;
-        long end = Math.Max(now.ToUnixTimeSeconds() + seconds, lastCopy.ToUnixTimeSeconds() + RememberedId.SlackSeconds);
-        return RoundUp(end, step);
+        long earliest = lastCopy.ToUnixTimeSeconds() + RememberedId.SlackSeconds;
+        return RoundUp(Math.Max(now.ToUnixTimeSeconds() + seconds, earliest), step);
     }
+
+    private static TimeSpan? WindowOf(MessageHeader command) =>
+        command.WindowSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
 
     private static long RoundUp(long value, long step) => (value + step - 1) / step * step;
 }
