@@ -238,8 +238,9 @@ public sealed class DirectCallTests
         Task<int>[] calls = [.. "wxy".Select(id => test.Begin(entity, new Append("1"), $"{id}"))];
         await test.WaitAsync(0.5);
 
-        JobException refusal = await Assert.ThrowsAsync<JobException>(() => calls[2]);
-        Assert.Equal((1, "AO-JOB-0330", true), (await calls[1], refusal.Code, refusal.IsOutcomeUnknown));
+        JobException refusal = Assert.IsType<JobException>(calls[2].Exception?.InnerException);
+        Assert.Equal(("AO-JOB-0330", true), (refusal.Code, refusal.IsOutcomeUnknown));
+        Assert.Equal(1, test.Cluster.Time.Run(() => calls[1]));
     }
 
     [Theory]
@@ -329,7 +330,7 @@ public sealed class DirectCallTests
         test.Cluster.Time.RunUntil(() => calls[^1].IsCompleted && calls[Limits.PendingGroups / 2].IsCompleted);
 
         Assert.Empty(test.Keys("seen/"));
-        Assert.Equal("AO-JOB-0330", (await Assert.ThrowsAsync<JobException>(() => calls[^2])).Code);
+        Assert.Equal("AO-JOB-0330", Assert.IsType<JobException>(calls[^2].Exception?.InnerException).Code);
         Assert.Equal((0, 0), (await calls[Limits.PendingGroups / 2], await calls[^1]));
     }
 
