@@ -55,12 +55,13 @@ public sealed record PagingOptions
 {
     private readonly int? _pageSize;
 
-    /// <summary>The number of keys per page.</summary>
+    /// <summary>The number of keys per page. A page that is lost is read again with fewer.</summary>
     /// <remarks>
-    /// If it is not set, only the first page has the default size. Later ones double while they stay below 16 MiB, and
-    /// shrink above that: etcd 3.4 walks all the rest of the range for each page, so small pages are slow.
+    /// If it is not set, pages follow the size of the values. The first has 16 keys, or 1,000 without values, and later
+    /// ones aim at 1 to 2 MiB. While more than 32,768 keys are left, they aim at up to 16 MiB: etcd walks all the rest
+    /// of the range for each page, so small pages would be slow.
     /// </remarks>
-    /// <value>The default is 1,000; 1 to 10,000.</value>
+    /// <value>1 to 10,000. It reads as 1,000 if it is not set.</value>
     public int PageSize { get => _pageSize ?? 1_000; init => _pageSize = value; }
 
     /// <summary>The revision to read at; 0 uses the store's current revision when the first page is read.</summary>
@@ -71,6 +72,9 @@ public sealed record PagingOptions
 
     /// <summary>Options of each of the calls.</summary>
     public CallOptions Call { get; init; }
+
+    /// <summary>Whether each page after the first is read at the revision that is current then.</summary>
+    internal bool ReadsEachPageAtLatest { get; init; }
 
     internal bool IsPageSizeFixed => _pageSize is not null;
 }

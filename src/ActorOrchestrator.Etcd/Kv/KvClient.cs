@@ -6,10 +6,6 @@ namespace ActorOrchestrator.Etcd.Kv;
 /// <summary>Keys and transactions.</summary>
 internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
 {
-    // What a page grows to at the most, if the caller has chosen no size.
-    private const int MaxGrownKeys = 200_000;
-    private const long GrownBytes = 16 * 1024 * 1024;
-
     public ValueTask<RangeResponse> RangeAsync(
         RangeRequest request, CallOptions options, CancellationToken cancellationToken) =>
         calls.UnaryAsync(EtcdMethods.Range, request, options, cancellationToken);
@@ -37,24 +33,29 @@ internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
         if (paging.PageSize is < 1 or > Limits.PageKeys)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(paging), paging.PageSize, $"PageSize must be 1 to {Limits.PageKeys}; 1,000 is the default.");
+                nameof(paging), paging.PageSize, $"PageSize must be 1 to {Limits.PageKeys}, or not be set.");
         }
 
         return PagesAsync(range, paging, cancellationToken);
     }
 
+    private static bool MayBeDueToSize(EtcdException failure) =>
+        failure.Is(EtcdErrorTexts.AnswerLost)
+        || failure.Status is GrpcStatusCode.DeadlineExceeded or GrpcStatusCode.ResourceExhausted;
+
     private async IAsyncEnumerable<RangePage> PagesAsync(
         KeyRange range, PagingOptions paging, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        PagePlan plan = paging.IsPageSizeFixed
-            ? new PagePlan(range, paging.PageSize, paging.PageSize, long.MaxValue)
-            : new PagePlan(range, paging.PageSize, MaxGrownKeys, GrownBytes);
-        plan.Revision = paging.Revision;
+        var plan = PagePlan.For(range, paging);
         for (bool more = true; more;)
         {
             RangeResponse page = await PageAsync(plan, paging, cancellationToken).ConfigureAwait(false);
             more = plan.Take(page);
             yield return new RangePage(plan.Revision, page.Kvs, page.More, page.Header);
+            if (paging.ReadsEachPageAtLatest)
+            {
+                plan.Revision = 0;
+            }
         }
     }
 
@@ -68,14 +69,11 @@ internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
             {
                 return await calls.UnaryAsync(EtcdMethods.Range, request, paging.Call, cancel).ConfigureAwait(false);
             }
-            catch (EtcdException lost) when (lost.Class is not ErrorClass.Gone && request.Limit > paging.PageSize)
+            catch (EtcdException lost) when (request.Limit > 1 && MayBeDueToSize(lost))
             {
-                // The page has grown, and may have met larger values than those before it. Only a page of the first
-                // size tells that the failure is not of this method's own making.
-                while (plan.Next().Limit > paging.PageSize)
-                {
-                    plan.Lose();
-                }
+                // The page was too large, or etcd is silent. If it were halved step by step, an outage would take a
+                // deadline for each step to show. A page of one key tells the two apart at once.
+                plan.LoseAndBeginAtOneKey();
             }
         }
     }

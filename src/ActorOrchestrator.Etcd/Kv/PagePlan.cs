@@ -15,8 +15,18 @@ namespace ActorOrchestrator.Etcd.Kv;
 /// <param name="bytesWanted">What a page should not be larger than.</param>
 internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytesWanted)
 {
-    // Lost pages do not make the next ones smaller than this.
-    private const long PageBytesMin = 1024 * 1024;
+    private const long Mebibyte = 1024 * 1024;
+
+    // etcd limits a page only by its number of keys, so a small first page has to show what the values weigh.
+    private const int SampleKeys = 16;
+    private const int UsualKeys = 1_000;
+    private const int MaxKeys = 200_000;
+    private const long UsualBytes = 2 * Mebibyte;
+
+    // With a million keys left, etcd takes longer to count them than to send a usual page. So pages may be larger while
+    // more than 32,768 keys are left. That many values can only be small ones, or they would not fit into the store.
+    private const long BytesPerKeyLeft = 64;
+    private const long MaxBytes = 16 * Mebibyte;
 
     private ByteString _next = range.Key;
     private int _keys = Math.Min(keys, keysMax);
@@ -27,6 +37,28 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
 
     /// <summary>A prefix that is not wanted. A page that ends in it is followed by the keys behind it.</summary>
     public KeyRange? Skipped { get; init; }
+
+    /// <summary>Until a page is lost, pages may grow to this many keys in one step. Beyond that, they double.</summary>
+    private int KeysAtOnce { get; init; }
+
+    /// <summary>What pages may grow to while very many keys are left.</summary>
+    private long BytesOfLongRange { get; init; }
+
+    /// <summary>The plan of <see cref="IEtcdKv.RangePagesAsync"/>.</summary>
+    public static PagePlan For(KeyRange range, PagingOptions paging)
+    {
+        if (paging.IsPageSizeFixed)
+        {
+            return new PagePlan(range, paging.PageSize, paging.PageSize, long.MaxValue) { Revision = paging.Revision };
+        }
+
+        return new PagePlan(range, paging.KeysOnly ? UsualKeys : SampleKeys, MaxKeys, UsualBytes)
+        {
+            Revision = paging.Revision,
+            KeysAtOnce = UsualKeys,
+            BytesOfLongRange = MaxBytes,
+        };
+    }
 
     /// <summary>Begins anew, at the store's revision by then. The size is kept.</summary>
     public RangeRequest First()
@@ -47,6 +79,13 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
     {
         _keys = Math.Max(1, _keys / 2);
         _lost++;
+    }
+
+    /// <summary>The page did not come, and the next one has a single key.</summary>
+    public void LoseAndBeginAtOneKey()
+    {
+        Lose();
+        _keys = 1;
     }
 
     public RangeRequest Next() => new()
@@ -78,10 +117,27 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
             ? skipped.End
             : UnsafeByteOperations.UnsafeWrap((byte[])[.. last.Span, 0]);
         long bytes = page.Kvs.Sum(kv => (long)kv.Key.Length + kv.Value.Length);
-        double wanted = Math.Max(Math.Min(bytesWanted, PageBytesMin), bytesWanted / Math.Pow(2, _lost));
-        _keys = bytes > wanted ? Math.Max(1, _keys / 2)
-            : bytes < wanted / 2 ? (int)Math.Min(keysMax, _keys * 2L)
-            : _keys;
+        double wanted = BytesWanted(keysLeft: page.Count - page.Kvs.Count);
+        double fitting = _keys * wanted / bytes;
+        if (bytes > wanted)
+        {
+            _keys = (int)Math.Max(1, Math.Min(_keys / 2, fitting));
+        }
+        else if (bytes < wanted / 2)
+        {
+            long grown = Math.Max(_keys * 2L, _lost == 0 ? KeysAtOnce : 0);
+            _keys = (int)Math.Min(Math.Min(grown, keysMax), fitting);
+        }
+
         return true;
+    }
+
+    private double BytesWanted(long keysLeft)
+    {
+        long withoutLosses = Math.Max(bytesWanted, Math.Min(keysLeft * BytesPerKeyLeft, BytesOfLongRange));
+
+        // An outage loses pages too, and must not leave the rest of a long list with tiny ones.
+        double least = Math.Min(withoutLosses / 8.0, Mebibyte);
+        return Math.Max(least, withoutLosses / Math.Pow(2, _lost));
     }
 }

@@ -12,9 +12,6 @@ internal sealed class KeyPageClient(IEtcdClient etcd)
     // How many bytes the keys of the last page had in common. It only saves reads.
     private int _sharedBytes = int.MaxValue;
 
-    /// <summary>Of all pages; 0 reads each at the current revision.</summary>
-    public long Revision { get; init; }
-
     /// <param name="after">The last key of the previous page; null for the first page, which walks all the range.
     /// </param>
     /// <returns>Fewer than the limit only at the end of the range.</returns>
@@ -30,7 +27,6 @@ internal sealed class KeyPageClient(IEtcdClient etcd)
             ByteString end = shared > 0 ? KeyRange.Prefix(ByteString.CopyFrom(after!.Span[..shared])).End : range.End;
             end = IsBefore(end, range.End) ? end : range.End;
             var read = new RangeRequest { Key = from, RangeEnd = end, Limit = limit - page.Count, KeysOnly = keysOnly };
-            read.Revision = Revision;
             page.AddRange((await etcd.Kv.RangeAsync(read, default, cancel).ConfigureAwait(false)).Kvs);
             from = end;
         }

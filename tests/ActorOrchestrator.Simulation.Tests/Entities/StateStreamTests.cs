@@ -117,7 +117,7 @@ public sealed class StateStreamTests : IDisposable
     public async Task A_stream_reads_only_a_few_states_ahead_and_fails_if_their_moment_is_compacted()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
-        PutStates(test, 129);
+        PutStates(test, 17);
 
         JobException failure = Assert.Throws<JobException>(() => ReadAll(test, afterFirst: () =>
         {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Keys.Json;
 
@@ -37,7 +36,7 @@ internal sealed class RewriteClient(EntityCallClient calls, int version)
     private async Task<bool> RewriteOnceAsync(CancellationToken cancel)
     {
         bool hasFound = false;
-        await foreach (List<string> ids in FindOtherVersionsAsync(cancel).ConfigureAwait(false))
+        await foreach (string[] ids in FindOtherVersionsAsync(cancel).ConfigureAwait(false))
         {
             hasFound = true;
             JobException?[] failures =
@@ -55,26 +54,10 @@ internal sealed class RewriteClient(EntityCallClient calls, int version)
     }
 
     // The rewrites make etcd compact, so a scan of one revision might never finish.
-    private async IAsyncEnumerable<List<string>> FindOtherVersionsAsync(
-        [EnumeratorCancellation] CancellationToken cancel)
-    {
-        List<string> ids = [];
-        await foreach (IEnumerable<StoredState> page in calls.Store.States
-            .ReadPagesAsync(StateScanClient.AnyRevision, cancel).ConfigureAwait(false))
-        {
-            ids.AddRange(page.Where(HasOtherVersion).Select(stored => stored.Id));
-            if (ids.Count >= OrdersAtOnce)
-            {
-                yield return ids;
-                ids = [];
-            }
-        }
-
-        if (ids.Count > 0)
-        {
-            yield return ids;
-        }
-    }
+    private IAsyncEnumerable<string[]> FindOtherVersionsAsync(CancellationToken cancel) =>
+        calls.Store.States.ReadPagesAsync(StateScanClient.AnyRevision, cancel)
+            .SelectMany(page => page.Where(HasOtherVersion).Select(stored => stored.Id))
+            .Chunk(OrdersAtOnce);
 
     private bool HasOtherVersion(StoredState stored) => JsonVersions.VersionOf(stored.State!.Span, out _) != version;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities.States;
 
@@ -10,9 +9,6 @@ internal sealed class StateScanClient(IEtcdClient etcd, EntityKeys keys)
 {
     /// <summary>Reads each page at the revision that is current then, so no compaction can end the scan.</summary>
     public const long AnyRevision = 0;
-
-    // etcd limits a page only by its number of keys. These are 32 MiB if all states have the largest size.
-    private const int StatesPerPage = 128;
 
     /// <summary>The current revision of etcd.</summary>
     public async Task<long> ReadRevisionAsync(CancellationToken cancel) =>
@@ -30,17 +26,16 @@ internal sealed class StateScanClient(IEtcdClient etcd, EntityKeys keys)
     public async IAsyncEnumerable<IEnumerable<StoredState>> ReadPagesAsync(
         long revision, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var all = KeyRange.Prefix(keys.Records);
-        var pages = new KeyPageClient(etcd) { Revision = revision };
-        List<KeyValue> page = [];
-        do
+        var paging = new PagingOptions { Revision = revision, ReadsEachPageAtLatest = revision == AnyRevision };
+        IAsyncEnumerator<RangePage> pages =
+            etcd.Kv.RangePagesAsync(KeyRange.Prefix(keys.Records), paging, cancel).GetAsyncEnumerator(cancel);
+        await using (pages.ConfigureAwait(false))
         {
-            ByteString? after = page.LastOrDefault()?.Key;
-            page = await GuardedAsync(() => pages.ReadAsync(all, after, StatesPerPage, keysOnly: false, cancel))
-                .ConfigureAwait(false);
-            yield return page.Select(StateOf).Where(one => one.State is not null);
+            while (await GuardedAsync(() => pages.MoveNextAsync().AsTask()).ConfigureAwait(false))
+            {
+                yield return pages.Current.Kvs.Select(StateOf).Where(one => one.State is not null);
+            }
         }
-        while (page.Count == StatesPerPage);
     }
 
     private Task<RangeResponse> ReadAsync(RangeRequest request, CancellationToken cancel) =>

@@ -43,22 +43,10 @@ public sealed class SnapshotClientTests
     }
 
     [Theory]
-    [InlineData(null, new long[] { 1_000, 2_000, 4_000 })]
+    [InlineData(null, new long[] { 16, 1_000, 2_000, 4_000 })]
     [InlineData(1_000, new long[] { 1_000, 1_000, 1_000, 1_000 })]
     public void Pages_grow_unless_their_size_is_given(int? size, long[] limits) =>
         Assert.Equal(limits, PageLimits(size is { } keys ? new PagingOptions { PageSize = keys } : null));
-
-    [Fact]
-    public void A_grown_page_that_fails_is_read_again_at_the_first_size()
-    {
-        _etcd = new ModelEtcd(new ModelEtcdOptions
-        {
-            Faults = FaultPlan.None.With(
-                new FaultTrigger.Call(2), new Fault.Error("etcdserver: request is too large"), new FaultMatch("Range")),
-        });
-
-        Assert.Equal([1_000, 2_000, 1_000, 2_000], PageLimits(null));
-    }
 
     [Fact]
     public void Keys_of_the_orchestrator_are_no_users_keys()

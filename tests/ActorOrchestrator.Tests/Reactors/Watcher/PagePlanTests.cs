@@ -49,7 +49,7 @@ public sealed class PagePlanTests
     }
 
     [Fact]
-    public void W2_The_page_doubles_while_it_is_light_and_halves_when_it_is_heavy()
+    public void W2_The_page_doubles_while_it_is_light_and_shrinks_to_fit_when_it_is_heavy()
     {
         var plan = new PagePlan(App.Prefix.Range, keys: 10, keysMax: 50, bytesWanted: 1_000);
         Assert.Equal(10, plan.First().Limit);
@@ -59,7 +59,7 @@ public sealed class PagePlanTests
         Assert.Equal(20, After(plan, bytes: 1_000));
         Assert.Equal(10, After(plan, bytes: 1_001));
         Assert.Equal([20, 40, 50, 50], Enumerable.Range(0, 4).Select(_ => After(plan, bytes: 1)));
-        Assert.Equal([25, 12, 6, 3, 1, 1], Enumerable.Range(0, 6).Select(_ => After(plan, bytes: 9_999)));
+        Assert.Equal([5, 1, 1], Enumerable.Range(0, 3).Select(_ => After(plan, bytes: 9_999)));
     }
 
     [Fact]
@@ -91,6 +91,29 @@ public sealed class PagePlanTests
 
         Assert.False(plan.Take(new RangeResponse { Header = new ResponseHeader() }));
         Assert.Equal(4, After(plan, bytes: 2 * Mega));
+    }
+
+    [Fact]
+    public void Pages_exceed_two_mebibytes_only_while_very_many_keys_are_left()
+    {
+        const int KeyBytes = 250;
+        var plan = PagePlan.For(App.Prefix.Range, new PagingOptions());
+        var stored = new KeyValue { Key = ByteString.CopyFrom(new byte[KeyBytes]) };
+        long walked = 0;
+        long lastLimit = 0;
+
+        for (long left = 1_000_000; left > 0; left -= lastLimit)
+        {
+            lastLimit = plan.Next().Limit;
+            walked += left;
+            var page = new RangeResponse { More = left > lastLimit, Count = left, Header = new ResponseHeader() };
+            page.Kvs.Add(Enumerable.Repeat(stored, (int)Math.Min(left, lastLimit)));
+            plan.Take(page);
+        }
+
+        // With pages of 2 MiB, etcd would walk 65 million keys.
+        Assert.InRange(walked, 0, 16_000_000);
+        Assert.InRange(lastLimit * KeyBytes, 0, 2 * 1024 * 1024);
     }
 
     private static long After(PagePlan plan, int bytes)
