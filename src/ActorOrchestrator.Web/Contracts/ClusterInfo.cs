@@ -70,6 +70,9 @@ internal sealed record ClusterMember(
 
     /// <summary>The id of its session, which calls to it name.</summary>
     internal string Incarnation { get; init; } = "";
+
+    /// <summary>What it retries without success, as it has stored in etcd; null if nothing.</summary>
+    internal string? FailingRetry { get; init; }
 }
 
 /// <summary>The time in which one member led.</summary>

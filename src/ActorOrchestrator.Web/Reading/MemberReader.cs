@@ -13,10 +13,12 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
     public async Task<FoundMembers> FindAsync(CancellationToken stop)
     {
         var call = new CallOptions { Deadline = Limits.ReadWait };
-        TxnResponse read = await Txn.Of(Some(subject.Members), Some(subject.Election), subject.Roster.Read())
+        TxnResponse read = await Txn
+            .Of(Some(subject.Members), Some(subject.Election), subject.Roster.Read(), Some(subject.Retrying))
             .CommitAsync(subject.Etcd.Kv, call, stop);
         long[] queue =
             [.. read.Responses[1].ResponseRange.Kvs.OrderBy(one => one.CreateRevision).Select(one => one.Lease)];
+        IList<KeyValue> retrying = read.Responses[3].ResponseRange.Kvs;
         ClusterMember[] members = await Task.WhenAll(read.Responses[0].ResponseRange.Kvs.Select(async pair =>
         {
             MemberInfo info = subject.MemberOf(pair);
@@ -28,6 +30,7 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
             {
                 Root = subject.Root.Text,
                 Incarnation = info.Incarnation ?? "",
+                FailingRetry = retrying.FirstOrDefault(one => one.Lease == pair.Lease)?.Value.ToStringUtf8(),
                 LeaseRemaining = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.TTL),
                 LeaseTtl = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.GrantedTTL),
             };

@@ -42,6 +42,8 @@ internal sealed record Subject
 
     public KeyRange Members => KeyRange.Prefix(MembersPath + "/");
 
+    public KeyRange Retrying => KeyRange.Prefix(new ReservedKeys(Root, ReservedPath).Retrying);
+
     public Roster Roster => new(Etcd, Root, ReservedPath);
 
     public JobClient Jobs() => new(Etcd, Root, ReservedPath);

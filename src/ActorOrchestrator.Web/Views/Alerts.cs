@@ -62,6 +62,11 @@ internal static class Alerts
             return MemberAlerts.Of(member.Member, status.Troubles, status.Trees, member.StatusAt);
         }
 
+        if (member is { Address: "", FailingRetry: { } reason })
+        {
+            return [new(Severity.Warning, Area.Member, member.Member, reason) { Code = RetryBoard.Code }];
+        }
+
         // A member without an address cannot be asked, which says nothing about its health.
         return member is { Address: "" } or { Silence: null } ? [] :
         [

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 using static ActorOrchestrator.Campaign.CampaignProtocol;
 
@@ -23,6 +24,8 @@ internal sealed partial class CampaignLoop : Loop
     private readonly OrchestratorSetting _setting;
     private readonly SessionStarted _session;
     private readonly CampaignClient _client;
+    private readonly RetryBoard.Streak _campaignFailures;
+    private readonly RetryBoard.Streak _observeFailures;
     private Leadership? _leadership;
     private FenceGate? _gate;
     private Phase _phase = Phase.Idle;
@@ -37,6 +40,8 @@ internal sealed partial class CampaignLoop : Loop
         _setting = setting;
         _session = session;
         _client = new CampaignClient(setting.Etcd, setting.ElectionName, carrier.Self);
+        _campaignFailures = setting.Retries.For("campaigning for the leadership");
+        _observeFailures = setting.Retries.For("finding the leader");
     }
 
     private enum Phase
@@ -103,6 +108,8 @@ internal sealed partial class CampaignLoop : Loop
         _gate?.Close();
         _setting.Board.End();
         _client.Dispose();
+        _campaignFailures.End();
+        _observeFailures.End();
     }
 
     /// <summary>Over all causes, one campaign a second.</summary>
@@ -138,6 +145,7 @@ internal sealed partial class CampaignLoop : Loop
             else if (_session.Gate.IsOpen)
             {
                 _setting.Telemetry.CampaignFailed(campaigned.Failure!.Code, campaigned.Failure.Text, _failures++);
+                _campaignFailures.Fail(campaigned.Failure);
                 Campaign();
             }
 
@@ -145,6 +153,7 @@ internal sealed partial class CampaignLoop : Loop
         }
 
         _failures = 0;
+        _campaignFailures.End();
         _leadership = won;
         if (_staysOut || _isGivenBackAsked)
         {
@@ -175,10 +184,12 @@ internal sealed partial class CampaignLoop : Loop
         if (observed.State is not { } state)
         {
             _setting.Telemetry.CampaignFailed(observed.Failure!.Code, observed.Failure.Text, _failures++);
+            _observeFailures.Fail(observed.Failure);
             _carrier.Remind<ObserveDue>(Limits.TransientLast);
             return;
         }
 
+        _observeFailures.End();
         LeaderInfo? leader = state.Leader is { } kv ? _setting.LeaderOf(kv) : null;
         if (leader is not null && leader.Token.LeaseId != _session.Session.LeaseId)
         {

@@ -10,6 +10,7 @@ using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Reactors;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
@@ -63,6 +64,9 @@ internal sealed record OrchestratorSetting
 
     public FailureLines FailureLines =>
         field ?? LazyInitializer.EnsureInitialized(ref field!, () => new FailureLines(Telemetry.Jobs, Time));
+
+    public RetryBoard Retries =>
+        field ?? LazyInitializer.EnsureInitialized(ref field!, () => new(Time, Telemetry.Alerts.RetriesFail));
 
     public required IEtcdClient Etcd { get; init; }
 

@@ -6,6 +6,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Entities;
@@ -117,20 +118,32 @@ internal sealed class PartitionContext(ICarrier carrier, PartitionSpec spec)
     }
 
     /// <summary>Repeats a request while etcd is unavailable. The session decides for how long.</summary>
-    public async Task<T> RetryAsync<T>(Func<Task<T>> request)
+    /// <param name="work">For the alert, in which the partition's name follows it.</param>
+    public async Task<T> RetryAsync<T>(Func<Task<T>> request, string work = "reading")
     {
-        while (true)
+        RetryBoard.Streak? failures = null;
+        try
         {
-            Job.Lost.ThrowIfCancellationRequested();
-            try
+            while (true)
             {
-                return await request().ConfigureAwait(false);
+                Job.Lost.ThrowIfCancellationRequested();
+                try
+                {
+                    return await request().ConfigureAwait(false);
+                }
+                catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
+                {
+                    failures ??= Setting.Retries.For($"{work} partition {Job.Id} of {Kind}");
+                    failures.Fail(StoreFailure.Of(failure));
+
+                    // Short, and not cancelled: a cancelled delay would continue outside a simulation.
+                    await Task.Delay(RetryPause, Setting.Time, CancellationToken.None).ConfigureAwait(false);
+                }
             }
-            catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
-            {
-                // Short, and not cancelled: a cancelled delay would continue outside a simulation.
-                await Task.Delay(RetryPause, Setting.Time, CancellationToken.None).ConfigureAwait(false);
-            }
+        }
+        finally
+        {
+            failures?.End();
         }
     }
 

@@ -3,6 +3,7 @@ using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
 
@@ -203,27 +204,38 @@ internal sealed class FencedCommit(
 
     private async Task<JobException?> PrepareAsync()
     {
-        for (int failures = 0; !IsAbandoned; failures++)
+        RetryBoard.Streak? streak = null;
+        try
         {
-            try
+            for (int failures = 0; !IsAbandoned; failures++)
             {
-                return await TryPrepareAsync().ConfigureAwait(false);
-            }
-            catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
-            {
-                // A commit waits while etcd is unavailable or full, and the session decides for how long.
-                if (failure.Class is ErrorClass.Permanent && !failure.Is(EtcdErrorTexts.NoSpace))
+                try
                 {
-                    return new JobException("AO-JOB-0305", failure.Text, cause: fault);
+                    return await TryPrepareAsync().ConfigureAwait(false);
                 }
+                catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
+                {
+                    // A commit waits while etcd is unavailable or full, and the session decides for how long.
+                    if (failure.Class is ErrorClass.Permanent && !failure.Is(EtcdErrorTexts.NoSpace))
+                    {
+                        return new JobException("AO-JOB-0305", failure.Text, cause: fault);
+                    }
+
+                    streak ??= context.Loop.Setting.Retries.For($"sending the commands of {path}");
+                    streak.Fail(failure);
+                }
+
+                // Short, and not cancelled: a cancelled delay would continue outside a simulation.
+                TimeSpan pause = context.Loop.Pauses.AfterFailures(Math.Min(failures, 4));
+                await Task.Delay(pause, context.Loop.Setting.Time, CancellationToken.None).ConfigureAwait(false);
             }
 
-            // Short, and not cancelled: a cancelled delay would continue outside a simulation.
-            TimeSpan pause = context.Loop.Pauses.AfterFailures(Math.Min(failures, 4));
-            await Task.Delay(pause, context.Loop.Setting.Time, CancellationToken.None).ConfigureAwait(false);
+            return null;
         }
-
-        return null;
+        finally
+        {
+            streak?.End();
+        }
     }
 
     private async Task<JobException?> TryPrepareAsync()

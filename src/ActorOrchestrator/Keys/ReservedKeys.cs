@@ -54,6 +54,9 @@ internal sealed class ReservedKeys
     /// <summary>E17: the token of the last leader that has resigned.</summary>
     public EtcdKey Resigned => EtcdKey.Of(Root + "resigned");
 
+    /// <summary>Below it, each member says what it retries without success, under its lease.</summary>
+    public string Retrying => Root + "retrying/";
+
     /// <summary>Writes that members ask the leader for.</summary>
     public KeyPrefix Orders(string reactor) => KeyPrefix.Own($"{Root}order/{IdText.Escape(reactor)}");
 

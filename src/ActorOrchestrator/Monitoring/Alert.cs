@@ -19,6 +19,9 @@ internal sealed record Alert(
     /// <summary>Of the item that it is about; null if it is not about the state of an item.</summary>
     internal HealthState? Health { get; init; }
 
+    /// <summary>Whether it says that etcd cannot be read.</summary>
+    internal bool IsOutage { get; init; }
+
     /// <summary>Such as "task orders".</summary>
     internal string Title => Area is Area.Election ? "election" : $"{Area.ToString().ToLowerInvariant()} {Subject}";
 

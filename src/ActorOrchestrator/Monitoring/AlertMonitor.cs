@@ -5,6 +5,7 @@ using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Monitoring;
 
@@ -33,6 +34,8 @@ internal sealed class AlertMonitor(
 
     private readonly AlertBook _book = new();
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
+    private readonly StoredRetryClient _storedRetry = new(setting);
+    private readonly RetryBoard.Streak _failures = setting.Retries.For("updating the alerts");
     private StoreInfo _storeInfo = new([], []);
     private PolledWorkload[]? _workloads;
     private FenceToken? _term;
@@ -57,6 +60,7 @@ internal sealed class AlertMonitor(
             {
                 await Task.Delay(pause, setting.Time, stop).ConfigureAwait(false);
                 await PollAsync(stop).ConfigureAwait(false);
+                _failures.End();
             }
             catch (Exception failure) when (stop.IsCancellationRequested || failure is ObjectDisposedException)
             {
@@ -64,7 +68,7 @@ internal sealed class AlertMonitor(
             }
             catch (Exception failure) when (failure is EtcdException or TimeoutException)
             {
-                // The orchestrator logs what keeps it from etcd, and its own checks show it.
+                _failures.Fail(StoreFailure.Of(failure));
                 _telemetry.NotPolled(failure.Message);
             }
             catch (Exception failure)
@@ -125,6 +129,11 @@ internal sealed class AlertMonitor(
         else
         {
             Follow(found, stored, status);
+        }
+
+        if (stored is not null)
+        {
+            await _storedRetry.UpdateAsync(stop).ConfigureAwait(false);
         }
     }
 

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Keys;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Reactors;
@@ -11,6 +12,8 @@ internal sealed record TreeContext(
 {
     /// <summary>Around all calls of users' code.</summary>
     public required Watchdog Watchdog { get; init; }
+
+    public required RetryBoard Retries { get; init; }
 
     /// <summary>On the monotonic clock.</summary>
     public TimeSpan Now => Time.GetElapsedTime(0);

@@ -28,6 +28,7 @@ internal sealed class TreeStand
         var telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.Advanced.SlowTick);
         Context = new TreeContext("r", ReactorScope.Owner, options, keys, Time, telemetry, new Pauses(new Random(1)))
         {
+            Retries = new(Time, static (_, _) => { }),
             Watchdog = new Watchdog(Time, Hangs.Add),
         };
         Form = new SnapshotForm(keys, "inc", Codec.Json(MemberJson.Default.MemberInfo), TimeSpan.FromSeconds(5))

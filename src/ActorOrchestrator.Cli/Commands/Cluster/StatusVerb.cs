@@ -127,10 +127,11 @@ internal sealed class StatusVerb : Verb
     private static ClusterMember MemberOf(Said<NodeStatus> said, string root, Look look)
     {
         MemberInfo info = said.Member;
-        int? place = look.Members.Value.FirstOrDefault(one => (one.Root, one.Member) == (root, info.Id))?.Place;
-        return new ClusterMember(info.Id, info.Address, info.Version, info.StartedAt, place, Lease: "")
+        ClusterMember? listed = look.Members.Value.FirstOrDefault(one => (one.Root, one.Member) == (root, info.Id));
+        return new ClusterMember(info.Id, info.Address, info.Version, info.StartedAt, listed?.Place, Lease: "")
         {
             Root = root,
+            FailingRetry = listed?.FailingRetry,
             Status = said.Value,
             StatusAt = said.Value is null ? null : look.At,
             Silence = said.Fault?.Message.Split(": ", 2)[^1].TrimEnd('.'),

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Context.Telemetry;
 
-/// <summary>Exports and logs alerts: the events 9300 to 9304.</summary>
+/// <summary>Exports and logs alerts: the events 9300 to 9304, and 9399.</summary>
 internal sealed partial class AlertTelemetry(Instruments instruments, ILogger log)
 {
     private const string NoCode = "no code";
@@ -37,6 +37,9 @@ internal sealed partial class AlertTelemetry(Instruments instruments, ILogger lo
 
     [LoggerMessage(9303, LogLevel.Debug, "The alerts are not up to date: {Reason}", EventName = "AlertsNotPolled")]
     public partial void NotPolled(string reason);
+
+    [LoggerMessage(9399, LogLevel.Warning, "{Code} Retries do not help: {Reason}", EventName = "RetriesFail")]
+    public partial void RetriesFail(string code, string reason);
 
     [LoggerMessage(9304, LogLevel.Error, "{Code} Some alerts cannot be computed.", EventName = "AlertsNotComputed")]
     public partial void NotComputed(string code, Exception failure);

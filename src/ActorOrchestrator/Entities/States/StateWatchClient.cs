@@ -3,6 +3,8 @@ using System.Threading.Channels;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Monitoring;
+using ActorOrchestrator.Runtime;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities.States;
@@ -17,6 +19,7 @@ internal sealed class StateWatchClient(OrchestratorSetting setting, EntityKeys k
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
+    private readonly RetryBoard.Streak _failures = setting.Retries.For($"watching the states of {keys.Address.Kind}");
     private Feed? _feed;
 
     /// <exception cref="JobException">etcd refuses the watch, or the key is damaged.</exception>
@@ -80,7 +83,9 @@ internal sealed class StateWatchClient(OrchestratorSetting setting, EntityKeys k
         try
         {
             await feed.Watcher.Created.WaitAsync(cancel).ConfigureAwait(false);
-            return await setting.Reads.ReadAsync(keys.Record(id)).WaitAsync(cancel).ConfigureAwait(false);
+            RangeResponse read = await setting.Reads.ReadAsync(keys.Record(id)).WaitAsync(cancel).ConfigureAwait(false);
+            _failures.End();
+            return read;
         }
         catch (Exception) when (setting.Ended.IsCancellationRequested)
         {
@@ -88,6 +93,7 @@ internal sealed class StateWatchClient(OrchestratorSetting setting, EntityKeys k
         }
         catch (EtcdException failure) when (failure.Class is not ErrorClass.Permanent)
         {
+            _failures.Fail(StoreFailure.Of(failure));
             await Task.Delay(RetryPause, setting.Time, cancel).ConfigureAwait(false);
             return null;
         }

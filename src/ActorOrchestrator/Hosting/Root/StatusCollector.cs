@@ -73,6 +73,7 @@ internal sealed class StatusCollector(
         [
             .. listeners.Troubles,
             .. setting.Jobs.Troubles,
+            .. setting.Retries.Troubles,
             .. state.Hung.Select(hung => Hang($"{hung.Key.Name}: {hung.Value.Reason}", hung.Value.At)),
             .. state.HungStep is var (reason, at) ? [Hang(reason, at)] : Array.Empty<Trouble>(),
         ],

@@ -6,6 +6,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Hosting.Root;
@@ -28,6 +29,7 @@ internal sealed class StoreUpkeep : IDisposable
     private readonly StoreQuota _quota;
     private readonly IdExpiryClient _ids;
     private readonly LeasedIdClient _leasedIds;
+    private readonly Dictionary<string, RetryBoard.Streak> _streaks = new(StringComparer.Ordinal);
     private long _lastRevision;
     private object? _publishedIn;
 
@@ -91,13 +93,27 @@ internal sealed class StoreUpkeep : IDisposable
 
     private void Report(UpkeepTask task, StoreFailure? failure)
     {
-        // An outage shows in the session.
-        if (failure is not ({ IsDenial: true } or { Class: ErrorClass.Permanent }))
+        if (!_streaks.TryGetValue(task.Name, out RetryBoard.Streak? streak))
         {
+            streak = _setting.Retries.For($"the attempt to {task.Name}");
+            _streaks.Add(task.Name, streak);
+        }
+
+        if (failure is null)
+        {
+            streak.End();
             _setting.Jobs.Clear(Code, task.Name);
             return;
         }
 
+        if (!failure.IsDenial && failure.Class is not ErrorClass.Permanent)
+        {
+            streak.Fail(failure);
+            _setting.Jobs.Clear(Code, task.Name);
+            return;
+        }
+
+        streak.End();
         string reason = $"the leader cannot {task.Name}: {failure.Text}";
         if (_setting.Jobs.Set(Code, task.Name, reason))
         {

@@ -139,6 +139,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             reactor.Name, reactor.Scope, reactor.Options, keys, setting.Time, telemetry,
             new Pauses(new Random(state.Random.Next())))
         {
+            Retries = setting.Retries,
             Watchdog = new Watchdog(setting.Time, reason =>
             {
                 permit.Gate.Close();

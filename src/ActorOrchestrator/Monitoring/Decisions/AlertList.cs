@@ -40,7 +40,8 @@ internal static class AlertList
             covered.UnionWith(other switch
             {
                 { Area: Area.Job, Code: null } => ["AO-JOB-0313"],
-                { Code: StoreAlerts.FullCode } => [StoreAlerts.NearlyFullCode, "AO-JOB-0305"],
+                { Code: StoreAlerts.FullCode } => [StoreAlerts.NearlyFullCode, "AO-JOB-0305", RetryBoard.Code],
+                { IsOutage: true, Code: { } code } => [code, RetryBoard.Code],
                 { Code: { } code } => [code],
                 _ => [],
             });

@@ -33,7 +33,7 @@ internal static class StoreAlerts
     }
 
     public static Alert Unreadable(string code, string text) =>
-        new(Severity.Error, Area.Store, "etcd", $"{text} Run `ao endpoint status`.") { Code = code };
+        new(Severity.Error, Area.Store, "etcd", $"{text} Run `ao endpoint status`.") { Code = code, IsOutage = true };
 
     // Not the exception's message, which takes a transaction of reads for a write that may have been applied.
     public static string TextOf(EtcdException failed) =>

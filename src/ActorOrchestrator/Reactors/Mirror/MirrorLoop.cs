@@ -77,6 +77,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             spec.Name, ReactorScope.Unfenced, new ReactorOptions(), keys, setting.Time,
             setting.Telemetry.Of(spec.Name), new Pauses(new Random(setting.Seed)))
         {
+            Retries = setting.Retries,
             Watchdog = new Watchdog(setting.Time, static _ => { }),
         };
         IPeer watcher = carrier.Start(

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Reactors.State;
 using ActorOrchestrator.Runtime;
 
@@ -13,6 +14,7 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
 {
     private readonly TreeContext _tree = spec.Tree;
     private readonly TxnClient _client = new(spec.Etcd, spec.Timeout, carrier.Self);
+    private readonly RetryBoard.Streak _streak = spec.Tree.Retries.For($"committing the writes of {spec.Tree.Reactor}");
     private IEnumerable<ActivityContext> _traces = [];
     private TxnPlan? _plan;
     private LostTxn? _lost;
@@ -62,6 +64,7 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
         if (answered.Answer is not { } answer)
         {
             alarms.OnFailure(answered.Failure!);
+            _streak.Fail(answered.Failure!);
             return _lost is null ? OnFailed(plan, answered.Failure!) : OnRivalFailed(answered.Failure!);
         }
 
@@ -96,6 +99,7 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
     {
         _span?.Dispose();
         _client.Dispose();
+        _streak.End();
     }
 
     private TxnVerdict? OnFailed(TxnPlan plan, StoreFailure failure)
@@ -135,6 +139,12 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
 
     private TxnVerdict Conclude(TxnVerdict verdict)
     {
+        // If every request is lost and only its rival gets through, each attempt has a verdict but nothing is written.
+        if (verdict is not TxnVerdict.NotApplied)
+        {
+            _streak.End();
+        }
+
         if (_lost is not null)
         {
             _tree.Telemetry.Resolved(verdict);

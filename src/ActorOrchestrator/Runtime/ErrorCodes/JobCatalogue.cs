@@ -248,6 +248,13 @@ internal static class JobCatalogue
             "Stop the callers, and export when nothing is left; `ao inbox list` shows what waits. To move everything, "
                 + "use `ao store snapshot save`. To accept the loss, add --states-only."),
         new(
+            "AO-JOB-0350",
+            "A process has retried a request to etcd for 30 seconds without success.",
+            "The message names the work and the last failure. etcd may be overloaded or full, or the link to it may "
+                + "be too slow. The work waits, and continues by itself when a request succeeds.",
+            "Look up the code of the failure that the message quotes. Run `ao endpoint status`, and check the network "
+                + "between this process and etcd."),
+        new(
             "AO-JOB-0360",
             "A process has more jobs than it can hand over within DrainTimeout.",
             "A graceful shutdown moves about 500 jobs a second, and fewer if etcd is slow or their last saves are "
