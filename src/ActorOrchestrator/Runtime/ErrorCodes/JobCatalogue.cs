@@ -249,6 +249,13 @@ internal static class JobCatalogue
             "Stop the callers, and export when nothing is left; `ao inbox list` shows what waits. To move everything, "
                 + "use `ao store snapshot save`. To accept the loss, add --states-only."),
         new(
+            "AO-JOB-0350",
+            "A process has retried a request to etcd for 30 seconds without success.",
+            "The message names the work and the last failure. etcd may be overloaded or full, or the link to it may "
+                + "be too slow. The work waits, and continues by itself when a request succeeds.",
+            "Look up the code of the failure that the message quotes. Run `ao endpoint status`, and check the network "
+                + "between this process and etcd."),
+        new(
             "AO-JOB-0355",
             "Most direct calls to a kind of entities are stored instead.",
             "The message has the reason. The calls still work, but are slower, and write four times as much to etcd.",
