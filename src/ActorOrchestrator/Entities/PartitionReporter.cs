@@ -1,5 +1,7 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Entities.Bounds;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
@@ -23,13 +25,14 @@ internal sealed class PartitionReporter(PartitionContext context)
     // They wait for their retries outside the inbox, and their entities are not in memory meanwhile.
     private readonly List<StoredMessage> _failingReminders = [];
     private KeyValuePair<string, ByteString?>? _writing;
+    private IdReporter? _ids;
     private ByteString? _report;
     private TimeSpan _reportAt;
 
     private JobTelemetry Telemetry => context.Setting.Telemetry.Jobs;
 
     /// <summary>Takes over what the previous owner has stored.</summary>
-    public void Adopt(IEnumerable<KeyValue> markers, KeyValue? report)
+    public void Adopt(IEnumerable<KeyValue> markers, KeyValue? report, IdLog ids)
     {
         foreach (KeyValue marker in markers)
         {
@@ -37,7 +40,9 @@ internal sealed class PartitionReporter(PartitionContext context)
         }
 
         _report = report?.Value;
-        _largeStates.AddRange(report is null ? [] : PartitionReport.Decode(report.Value)?.LargeStates ?? []);
+        PartitionReport? stored = report is null ? null : PartitionReport.Decode(report.Value);
+        _largeStates.AddRange(stored?.LargeStates ?? []);
+        _ids = new IdReporter(context.Setting, ids, stored?.Ids);
         _reportAt = context.Setting.Now + Interval;
     }
 
@@ -180,21 +185,25 @@ internal sealed class PartitionReporter(PartitionContext context)
                 .Where(entity => entity.Since <= lateBefore).OrderBy(entity => entity.Since),
         ];
         IReadOnlyList<string>? large = _largeStates.Count > 0 ? _largeStates : null;
+        IdReport? ids = _ids?.ReportAt(context.Now);
+        var report = new PartitionReport(Commands: 0, Weight: 0, context.Spec.InboxLimit, [])
+        {
+            LargeStates = large,
+            Ids = ids,
+        };
         if (late is [])
         {
-            return large is null
-                ? null
-                : new PartitionReport(Commands: 0, Weight: 0, context.Spec.InboxLimit, []) { LargeStates = large };
+            return large is null && ids is null ? null : report;
         }
 
         IEnumerable<LateEntity> examples = late.Where(entity => entity.Error is not null).Take(MaxExamples)
             .Concat(late.Where(entity => entity.Error is null).Take(MaxExamples))
             .Union([late.MaxBy(entity => entity.Weight)!]);
-        return new PartitionReport(
-            busy.Sum(entity => entity.Commands.Count), busy.Sum(entity => entity.Weight), context.Spec.InboxLimit,
-            [.. examples])
+        return report with
         {
-            LargeStates = large,
+            Commands = busy.Sum(entity => entity.Commands.Count),
+            Weight = busy.Sum(entity => entity.Weight),
+            Entities = [.. examples],
         };
 
         static LateEntity LateEntityOf(Entity entity)

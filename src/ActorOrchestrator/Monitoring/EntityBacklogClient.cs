@@ -1,3 +1,4 @@
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Entities;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -22,10 +23,12 @@ internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, Time
             _revision = revision;
         }
 
+        List<PartitionIds> ids = [];
         foreach ((string kind, int partitions) in _kinds)
         {
             JobTally[] states = [.. jobs.Jobs.Where(tally => IsOwn(tally.Kind))];
             EntityBacklog backlog = await ReadAsync(new(kind, partitions, states), stop).ConfigureAwait(false);
+            ids.AddRange(backlog.Ids);
             bool isOfJobs = partitions == 0 && states is not [];
             jobs = jobs with
             {
@@ -38,7 +41,34 @@ internal sealed class EntityBacklogClient(IEtcdClient etcd, InboxKeys keys, Time
             bool IsOwn(string name) => name.Equals(kind, StringComparison.Ordinal);
         }
 
-        return jobs;
+        if (ids is [])
+        {
+            return jobs;
+        }
+
+        List<Alert> alerts = [.. IdAlerts.OfMemory(ids, jobs.Members.ContainsKey)];
+        if (await ReadUsageAsync().ConfigureAwait(false) is { } usage && IdAlerts.OfStore(ids, usage) is { } filling)
+        {
+            alerts.Add(filling);
+        }
+
+        return jobs with { Alerts = jobs.Alerts.AddRange(alerts) };
+    }
+
+    private async Task<StoreUsage?> ReadUsageAsync()
+    {
+        var store = new EtcdCommitStore(etcd);
+        try
+        {
+            StatusResponse status = await store.StatusAsync().ConfigureAwait(false);
+            var quota = new StoreQuota(store, keys.Quota, StoreUsage.DefaultQuota);
+            return await quota.UsageOfAsync(status).ConfigureAwait(false);
+        }
+        catch (EtcdException denied) when (denied.Status is GrpcStatusCode.PermissionDenied)
+        {
+            // Some releases of etcd tell their status only to root. That must not hide the other alerts.
+            return null;
+        }
     }
 
     private async Task<EntityBacklog> ReadAsync(EntityBacklog kind, CancellationToken stop)

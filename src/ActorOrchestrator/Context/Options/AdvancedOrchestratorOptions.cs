@@ -78,9 +78,11 @@ public sealed class AdvancedOrchestratorOptions
     [Allowed("1", "100000000")]
     public int TotalInboxLimit { get; set => field = _sources.ByCode(value); } = 250_000;
 
-    /// <summary>The memory in this process for active entities, their uncommitted turns and the bodies of waiting
-    /// commands. Beyond it, idle entities are passivated, and others wait.</summary>
-    /// <value>The default is 0 B, which means a quarter of the heap limit; 0 B to 1024 GiB.</value>
+    /// <summary>The memory in this process for the ids of commands, active entities, their uncommitted turns and the
+    /// bodies of waiting commands. A partition is declined if the ids would take over seven eighths. Beyond the rest,
+    /// idle entities are passivated, and others wait.</summary>
+    /// <value>The default is 0 B, which means half of the heap limit, and at most a quarter of the heap limit for all
+    /// but the ids; 0 B to 1024 GiB.</value>
     [Allowed("0B", "1024GiB")]
     public long EntityMemoryBytes { get; set => field = _sources.ByCode(value); }
 

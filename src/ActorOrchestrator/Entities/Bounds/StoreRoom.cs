@@ -35,6 +35,9 @@ internal sealed class StoreRoom(StoreSpace space, TimeProvider time)
 
     public string Refusal => space.IsNearlyFull ? space.Refusal : "etcd is nearly full.";
 
+    /// <summary>Null until a check has found it.</summary>
+    public long? QuotaBytes => Volatile.Read(ref _usage)?.QuotaBytes;
+
     /// <summary>Takes room without waiting, if there is certainly enough.</summary>
     public bool TryTake(long bytes)
     {

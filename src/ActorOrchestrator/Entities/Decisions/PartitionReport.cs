@@ -1,12 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Entities;
 
-/// <summary>What a partition stores for alerts and tools while some of its entities are behind. So they need neither
-/// watch nor read the commands. Pure.</summary>
+/// <summary>What a partition stores for alerts and tools while some of its entities are behind, or while it has many
+/// ids. So they need neither watch nor read the commands and the ids. Pure.</summary>
 /// <param name="Commands">That wait in the partition.</param>
 /// <param name="Weight">Of those commands.</param>
 /// <param name="InboxLimit">Of each entity.</param>
@@ -16,6 +17,10 @@ internal sealed record PartitionReport(long Commands, long Weight, int InboxLimi
     /// <summary>A few entities whose states are near their limit; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? LargeStates { get; init; }
+
+    /// <summary>Null while they are too few to matter.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IdReport? Ids { get; init; }
 
     /// <returns>Null if it is damaged. Its partition replaces it with the next change.</returns>
     public static PartitionReport? Decode(ByteString value)
@@ -33,6 +38,10 @@ internal sealed record PartitionReport(long Commands, long Weight, int InboxLimi
     public ByteString Encode() =>
         ByteString.CopyFrom(JsonSerializer.SerializeToUtf8Bytes(this, EntityJson.Default.PartitionReport));
 }
+
+/// <summary>The ids of a partition, and the member that has them in memory.</summary>
+/// <param name="HostLimit">The bytes that this member has for the ids of all its partitions.</param>
+internal sealed record IdReport(IdOutlook Outlook, string Host, long HostLimit);
 
 /// <summary>An entity, and its command or reminder that is not handled yet.</summary>
 /// <param name="Key">Of that entry.</param>

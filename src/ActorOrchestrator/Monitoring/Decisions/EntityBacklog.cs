@@ -26,6 +26,9 @@ internal sealed record EntityBacklog(string Kind, int Partitions, JobTally[] Job
     public InboxTally Tally =>
         new(Kind, Commands, Reminders: 0, DeadLetters, Late.Min(entity => (DateTimeOffset?)entity.Since));
 
+    public IEnumerable<PartitionIds> Ids =>
+        Reports.Select(report => report.Ids).OfType<IdReport>().Select(ids => new PartitionIds(Kind, ids));
+
     private long Commands => CountedCommands ?? Reports.Sum(report => report.Commands);
 
     private IEnumerable<LateEntity> Late => Reports.SelectMany(report => report.Entities).OrderBy(one => one.Since);

@@ -13,10 +13,25 @@ internal sealed class IdChunks
     /// <summary>In the order in which they expire.</summary>
     public IList<IdChunk> All => _chunks.Values;
 
-    public long FilterBytes => _filter.Bytes;
+    /// <summary>Of the ids in all chunks.</summary>
+    public long Count { get; private set; }
+
+    /// <summary>With the filter, even before that is built. A filter shrinks only when it is half empty.</summary>
+    public long MemoryBytes
+    {
+        get
+        {
+            var size = IdSize.InChunks(Count);
+            return Math.Max(size.Memory, size.Stored + _filter.Bytes);
+        }
+    }
 
     /// <summary>Takes a stored chunk, which is found only after <see cref="RenewFilter"/>.</summary>
-    public void Load(IdChunk chunk) => _chunks[(chunk.Until, chunk.Number)] = chunk;
+    public void Load(IdChunk chunk)
+    {
+        Count += chunk.Count - (Get(chunk.Until, chunk.Number)?.Count ?? 0);
+        _chunks[(chunk.Until, chunk.Number)] = chunk;
+    }
 
     public IdChunk? Get(long until, int number) => _chunks.GetValueOrDefault((until, number));
 
@@ -70,6 +85,7 @@ internal sealed class IdChunks
     {
         while (All.Count > 0 && All[0].Until <= until)
         {
+            Count -= All[0].Count;
             _chunks.RemoveAt(0);
         }
 
@@ -89,5 +105,5 @@ internal sealed class IdChunks
     }
 
     // With a quarter to spare, a steady load renews the filter four times a day.
-    private long NeededCapacity() => (All.Sum(chunk => (long)chunk.Count) / 4 * 5) + MinSpareIds;
+    private long NeededCapacity() => (Count / 4 * 5) + MinSpareIds;
 }

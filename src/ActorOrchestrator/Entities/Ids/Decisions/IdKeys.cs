@@ -41,6 +41,12 @@ internal sealed class IdKeys(string entities, string kind, int partition)
         return key.StartsWith(_chunks, StringComparison.Ordinal) ? IdPart.Chunk : IdPart.Fingerprints;
     }
 
+    /// <summary>The pages that end at this time or later.</summary>
+    public KeyRange PagesFrom(long until) => KeyRange.Between(Page(until, 0), Pages.End.ToStringUtf8());
+
+    /// <summary>The chunks that <see cref="DeleteChunks"/> deletes.</summary>
+    public KeyRange ChunksUntil(long until) => RangeUntil(_chunks, until);
+
     public string Page(long until, int number) => Name(_pages, until, number);
 
     public string Chunk(long until, int number) => Name(_chunks, until, number);
@@ -57,8 +63,10 @@ internal sealed class IdKeys(string entities, string kind, int partition)
     private static string Name(string folder, long until, int number) =>
         string.Create(CultureInfo.InvariantCulture, $"{folder}{until:x10}/{number:x8}");
 
-    private static RequestOp DeleteUntil(string folder, long until) =>
-        Op.Delete(KeyRange.Between(folder, string.Create(CultureInfo.InvariantCulture, $"{folder}{until + 1:x10}")));
+    private static RequestOp DeleteUntil(string folder, long until) => Op.Delete(RangeUntil(folder, until));
+
+    private static KeyRange RangeUntil(string folder, long until) =>
+        KeyRange.Between(folder, string.Create(CultureInfo.InvariantCulture, $"{folder}{until + 1:x10}"));
 }
 
 internal enum IdPart

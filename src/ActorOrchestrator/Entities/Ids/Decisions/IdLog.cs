@@ -12,7 +12,8 @@ namespace ActorOrchestrator.Entities.Ids;
 /// <para>The memory has all hashes but no reply, so a new id needs no read. It changes only after a commit, and so
 /// knows exactly what is stored.</para>
 /// </remarks>
-internal sealed class IdLog(IdKeys keys)
+/// <param name="onLoaded">Gets <see cref="MemoryBytes"/> after each key, and throws to end the loading.</param>
+internal sealed class IdLog(IdKeys keys, Action<long>? onLoaded = null)
 {
     private readonly SortedList<long, Generation> _generations = [];
     private readonly IdChunks _chunks = new();
@@ -22,8 +23,49 @@ internal sealed class IdLog(IdKeys keys)
     /// <summary>What <see cref="Load"/> must get, in this order.</summary>
     public KeyRange[] Ranges => [keys.Pages, keys.Chunks, keys.Fingerprints];
 
+    /// <summary>It is asked after each commit, and does not depend on the number of ids.</summary>
+    public long MemoryBytes
+    {
+        get
+        {
+            long bytes = _chunks.MemoryBytes;
+            for (int index = 0; index < _generations.Count; index++)
+            {
+                bytes += _generations.GetValueAtIndex(index).Size.Memory;
+            }
+
+            return bytes;
+        }
+    }
+
+    /// <summary>What the present ids still take at a time, when some have moved into chunks or expired.</summary>
+    public IdSize SizeAt(DateTimeOffset time)
+    {
+        long seconds = time.ToUnixTimeSeconds();
+        long inChunks = _chunks.All.Where(chunk => seconds < chunk.Until).Sum(chunk => (long)chunk.Count);
+        IdSize inPages = default;
+        foreach ((long until, Generation generation) in _generations)
+        {
+            if (seconds < until)
+            {
+                inPages += generation.Size;
+            }
+            else if (seconds < IdRetention.ChunkEndOf(until))
+            {
+                inChunks += generation.Ids.Values.Count(id => id.OutlastsReply);
+            }
+        }
+
+        return inPages + IdSize.InChunks(inChunks);
+    }
+
+    /// <summary>What the pages take that expire by a time.</summary>
+    public IdSize SizeOfPagesUntil(DateTimeOffset time) => _generations
+        .Where(generation => generation.Key <= time.ToUnixTimeSeconds())
+        .Aggregate(default(IdSize), (sum, generation) => sum + generation.Value.Size);
+
     /// <summary>Takes a stored key. Those of a range must come in their order.</summary>
-    /// <exception cref="JobException">It is damaged.</exception>
+    /// <exception cref="JobException">It is damaged, or the host has no memory for it.</exception>
     public void Load(KeyValue stored)
     {
         string key = stored.Key.ToStringUtf8();
@@ -37,6 +79,8 @@ internal sealed class IdLog(IdKeys keys)
         {
             throw new JobException("AO-JOB-0303", $"The key {key} is damaged. Deleting it forgets the ids in it.");
         }
+
+        onLoaded?.Invoke(MemoryBytes);
     }
 
     /// <summary>Called after the last <see cref="Load"/>. It takes time in proportion to the ids.</summary>
@@ -200,7 +244,18 @@ internal sealed class IdLog(IdKeys keys)
 
     private sealed class Generation
     {
+        // An entry of the dictionary has 32 bytes, and a third of them are spare on average.
+        private const int MemoryBytesPerId = 48;
+
+        // Beside its reply: its header, and its share of the page's key.
+        private const int StoredBytesPerId = 30;
+
+        private long _storedBytes;
+
         public Dictionary<IdHash, Location> Ids { get; } = [];
+
+        /// <summary>Without the long replies that an earlier owner has stored, because those are not loaded.</summary>
+        public IdSize Size => new(_storedBytes, (long)Ids.Count * MemoryBytesPerId);
 
         public (int Number, ByteString Bytes) OpenPage { get; private set; } = (0, ByteString.Empty);
 
@@ -218,6 +273,7 @@ internal sealed class IdLog(IdKeys keys)
             foreach (HandledId id in ids)
             {
                 Ids[id.Hash] = new Location(number, id.Fingerprint, id.OutlastsReply);
+                _storedBytes += StoredBytesPerId + (id.Reply?.Length ?? 0);
             }
         }
     }
