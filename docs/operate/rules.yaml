@@ -86,6 +86,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.subject }} has used four fifths of a limit for commands. Run `ao status`."
+      - alert: AoIdsGrow
+        expr: max by (job, subject, code) (actororchestrator_alerts{code=~"AO-JOB-035[23]"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The ids of {{ $labels.subject }} will soon not fit into etcd or the hosts. Run `ao status`."
       - alert: AoStoreNotCompacted
         expr: max by (job) (actororchestrator_alerts{code="AO-TRE-2713"})
         for: 1m

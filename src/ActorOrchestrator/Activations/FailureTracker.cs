@@ -37,6 +37,9 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
     /// <summary>How long the last run lasted that has failed.</summary>
     public TimeSpan Lifetime { get; private set; }
 
+    /// <summary>Whether that run has failed only because this process had no room for the job.</summary>
+    public bool WasDeclined { get; private set; }
+
     public bool IsBackingOff => Summary.NextTry is not null;
 
     public static string TextOf(Exception fault) =>
@@ -108,6 +111,7 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
     {
         Note(fault, restarts: 1);
         Lifetime = loop.Setting.Now - StartedAt;
+        WasDeclined = fault is JobException { Code: JobException.DeclinedCode };
         if (maxAttempts is { } limit)
         {
             int attempts = Summary.Attempts + 1;
@@ -122,6 +126,12 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
 
         TimeSpan first = kind.Options.RestartDelay;
         TimeSpan delay = loop.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
+        if (WasDeclined && delay < Lifetime)
+        {
+            // A job that loads for long before it is declined counts as recovered each time, and would never rest.
+            delay = Lifetime < MaxDelay ? Lifetime : MaxDelay;
+        }
+
         DateTimeOffset? inherited = Lifetime < Stable ? _inheritedFailingSince : null;
         Summary = Summary with
         {

@@ -30,8 +30,8 @@ internal sealed class EntityRuntime
             kind => kind.Name, kind => new StateWatchClient(setting, new(Keys, kind.Name)), StringComparer.Ordinal);
         Sender = new EntitySender(setting, Store, FindRoute);
         Room = new StoreRoom(space, setting.Time);
-        long memory = setting.Options.Advanced.EntityMemoryBytes;
-        Memory = new EntityMemory(memory > 0 ? memory : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4);
+        long heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        Memory = EntityMemory.Of(setting.Options.Advanced.EntityMemoryBytes, heapBytes);
     }
 
     public EntityInboxKeys Keys { get; }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Bounds;
 using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Runtime;
 
@@ -24,6 +25,7 @@ internal sealed class PartitionLoop : Loop
     private readonly DueReminders _reminders;
     private readonly CrashSearch _crashes;
     private readonly Handover _handover;
+    private readonly IdMemory _idMemory;
     private EntityTable? _table;
     private OpenPartition? _open;
     private TimeSpan? _wakeAt;
@@ -41,6 +43,7 @@ internal sealed class PartitionLoop : Loop
         _reminders = new DueReminders(_context);
         _crashes = new CrashSearch(_context);
         _handover = new Handover(_context);
+        _idMemory = new IdMemory(_context.Setting.Entities.Memory, _context.Kind);
     }
 
     private TimeSpan Now => _context.Setting.Now;
@@ -52,7 +55,7 @@ internal sealed class PartitionLoop : Loop
         _context.Job.Stopping.UnsafeRegister(_ => _context.Later(OnStopping), state: null);
         _context.Job.Lost.UnsafeRegister(_ => _context.Later(Finish), state: null);
         _context.Setting.ClockListeners[this] = OnClockChanged;
-        var reader = new PartitionReader(_context);
+        var reader = new PartitionReader(_context, _idMemory);
         _context.Then(_context.RetryAsync(reader.OpenAsync), stored => OnOpened(reader, stored));
     }
 
@@ -86,6 +89,7 @@ internal sealed class PartitionLoop : Loop
     public override void End()
     {
         _context.Setting.ClockListeners.TryRemove(this, out _);
+        _idMemory.Close();
         _open?.Calls.Close(hasEnded: true);
         _table?.StopInstances();
         _table?.Close();
@@ -93,7 +97,7 @@ internal sealed class PartitionLoop : Loop
 
     private void OnOpened(PartitionReader reader, StoredPartition stored)
     {
-        _reporter.Adopt(stored.Markers, stored.Report);
+        _reporter.Adopt(stored.Markers, stored.Report, stored.Ids);
         var planner = new TurnPlanner(_context.Keys, _context.Number, _context.Options);
         var repetitions = new RepeatedCommands(_context, stored.Ids, planner);
         EntityTable table = _table = new(_context, planner, repetitions, _reporter, _crashes, _handover);
@@ -250,6 +254,7 @@ internal sealed class PartitionLoop : Loop
             _reminders.OnCommitted();
             open.Repetitions.OnCommitted();
             batch.Turns.ForEach(changes => OnCommitted(open.Table, changes));
+            _idMemory.CountRunning(open.Ids.MemoryBytes);
         }
         else if (batch.Turns is [var only])
         {

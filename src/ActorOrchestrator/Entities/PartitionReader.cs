@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Bounds;
 using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -12,7 +13,7 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Reads what a partition needs at its start, and then follows its commands.</summary>
-internal sealed class PartitionReader(PartitionContext context)
+internal sealed class PartitionReader(PartitionContext context, IdMemory idMemory)
 {
     // Of the commands that one request reads, in KiB.
     private const int MaxReadWeight = 512;
@@ -83,7 +84,7 @@ internal sealed class PartitionReader(PartitionContext context)
             await store.TxnAsync(new() { Success = { publish } }).ConfigureAwait(false);
         }
 
-        var ids = new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
+        var ids = new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number), idMemory.CountLoaded);
         foreach (KeyRange range in ids.Ranges)
         {
             await ReadAllAsync(range, ids.Load).ConfigureAwait(false);

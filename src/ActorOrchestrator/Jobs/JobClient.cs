@@ -58,6 +58,8 @@ public sealed class JobClient
     /// <summary>An orchestrator passes its own, so that all its kinds share commits and stamps.</summary>
     internal InboxClient Inboxes { get => LazyInitializer.EnsureInitialized(ref field!, MakeInboxClient); init; }
 
+    internal JobKeys Keys => _keys;
+
     /// <summary>Null for a tool, which has no log.</summary>
     internal JobTelemetry? Telemetry { get; init; }
 

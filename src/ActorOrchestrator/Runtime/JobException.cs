@@ -47,6 +47,9 @@ public sealed class JobException : Exception
     /// <summary>An inbox or the store has no room for a command or a reminder. A later attempt may succeed.</summary>
     public const string InboxFullCode = "AO-JOB-0330";
 
+    /// <summary>This process has no memory for the ids of a partition.</summary>
+    internal const string DeclinedCode = "AO-JOB-0351";
+
     internal JobException(string code, string reason, bool isOutcomeUnknown = false, Exception? cause = null)
         : base($"{code}  {reason}", cause) => (Code, IsOutcomeUnknown) = (code, isOutcomeUnknown);
 

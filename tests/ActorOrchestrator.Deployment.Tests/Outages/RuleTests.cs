@@ -25,6 +25,7 @@ public sealed class RuleTests : IDisposable
         (Alert("error", "job", "AO-JOB-0331"), "AoDeliveriesFail"),
         (Alert("warning", "job", "AO-JOB-0344"), "AoCommandsUndelivered"),
         (Alert("warning", "job", "AO-JOB-0336"), "AoInboxNearlyFull"),
+        (Alert("warning", "entity", "AO-JOB-0353"), "AoIdsGrow"),
         (Alert("warning", "store", "AO-TRE-2713"), "AoStoreNotCompacted"),
         (Alert("error", "job", "AO-JOB-0332"), "AoDeadLetters"),
         (Alert("warning", "job", "AO-JOB-0333"), "AoCommandsWait"),

@@ -52,7 +52,7 @@ internal sealed class ClaimHealth(
         set => reporter.Report = reporter.Report with { Crash = value };
     }
 
-    private bool IsFailing => Failures.Consecutive >= (_isOnTrial ? 1 : FailuresBeforeMove);
+    private bool IsFailing => Failures.Consecutive >= (_isOnTrial || Failures.WasDeclined ? 1 : FailuresBeforeMove);
 
     /// <param name="wasAbandoned">Whether the previous owner ended without a release.</param>
     /// <param name="probations">Of this process.</param>
@@ -114,7 +114,9 @@ internal sealed class ClaimHealth(
         }
 
         _isWitness &= Failures.Consecutive == 0 || Failures.Lifetime < GoodRun;
-        if (_isWitness && IsFailing)
+
+        // A process that has no room for one more job is not broken, and must stay ready for the jobs that it has.
+        if (_isWitness && IsFailing && !Failures.WasDeclined)
         {
             _isWitness = false;
             fitness.OnFailing(activation.Address, Failures.Lifetime, reporter.Report.Error ?? "");

@@ -60,8 +60,9 @@ internal static class JobCatalogue
             "AO-JOB-0314",
             "etcd is nearly full.",
             "The message says what fills it: ids, states, waiting commands, or history that is not compacted yet.",
-            "For history, run ao store reclaim, and start etcd with --auto-compaction-retention=5m. For ids, "
-                + "shorten DuplicateWindow. Otherwise delete data, or raise the quota."),
+            "For history, run ao store reclaim, and start etcd with --auto-compaction-retention=5m. Ids expire within a "
+                + "day by default, and ao entity forget-ids frees those of entities sooner. A shorter DuplicateWindow "
+                + "only affects new calls. Otherwise delete data, or raise the quota."),
         new(
             "AO-JOB-0315",
             "A job is quarantined because it crashes its process.",
@@ -137,7 +138,8 @@ internal static class JobCatalogue
             "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
                 + "handled, or a job does not run.",
             "Find the backlog with ao inbox list. Let its job run, discard dead letters, or raise the limit that the "
-                + "message names. It is safe to send the command again."),
+                + "message names. If ids fill etcd, see AO-JOB-0314 and ao entity forget-ids. "
+                + "It is safe to send the command again."),
         new(
             "AO-JOB-0331",
             "The delivery of a durable command or a reminder has failed.",
@@ -247,6 +249,24 @@ internal static class JobCatalogue
             "An export has only states. An unfinished transfer, or a hold that a reminder releases, would be lost.",
             "Stop the callers, and export when nothing is left; `ao inbox list` shows what waits. To move everything, "
                 + "use `ao store snapshot save`. To accept the loss, add --states-only."),
+        new(
+            "AO-JOB-0351",
+            "A host has declined a partition of entities, because it has no memory for its ids.",
+            "A host keeps the ids of its partitions in memory, within EntityMemoryBytes. The partition moves to "
+                + "another host, or is retried. Its commands wait, and no id is lost.",
+            "Start another host, give the hosts more memory, or run ao entity forget-ids."),
+        new(
+            "AO-JOB-0352",
+            "The ids of entities will fill etcd within six hours.",
+            "Commands add ids faster than old ones expire. By default an id lasts for a day.",
+            "Raise the quota, or run ao entity forget-ids. To keep it from recurring, set a short DuplicateWindow, "
+                + "which only affects new calls."),
+        new(
+            "AO-JOB-0353",
+            "The hosts will have no memory for the ids of entities within six hours, or after the loss of one host.",
+            "Each host keeps the ids of its partitions in memory, and declines a partition whose ids do not fit.",
+            "Start another host, or give the hosts more memory. Or run ao entity forget-ids, and set a short "
+                + "DuplicateWindow, which only affects new calls."),
         new(
             "AO-JOB-0360",
             "A process has more jobs than it can hand over within DrainTimeout.",
