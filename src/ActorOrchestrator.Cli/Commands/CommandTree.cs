@@ -42,7 +42,7 @@ internal static class CommandTree
             new Command("entity", "Lists, inspects, exports and deletes the entities of an application.")
             {
                 new EntityList(), new EntityShow(), new EntityDelete(), new EntityErase(), new EntityExport(),
-                new EntityImport(),
+                new EntityImport(), new EntityForgetIds(),
             },
             JobVerb.Tree(),
             new Command("inbox", "The durable commands, reminders and dead letters of jobs and entities.")

@@ -22,7 +22,8 @@ internal sealed class StoreContents(ICommitStore store, string root, TimeProvide
     [
         new(
             "ids",
-            "Shorten DuplicateWindow, or raise the quota.",
+            "Ids expire within a day, unless DuplicateWindow is longer. To free them sooner, run `ao entity forget-ids "
+                + "KIND --older-than DURATION`, or raise the quota. A shorter DuplicateWindow only affects new calls.",
             ["seen/", "expiry/", "entity/reply/", "entity/recent/", "entity/long/", "entity/ids/", "entity/prints/"]),
         new("states", "Delete entities or jobs, or raise the quota.", ["entity/state/", "checkpoint/"]),
         new(
@@ -33,7 +34,7 @@ internal sealed class StoreContents(ICommitStore store, string root, TimeProvide
 
     private volatile Estimate? _last;
 
-    /// <returns>One or two sentences.</returns>
+    /// <returns>A few sentences.</returns>
     public async Task<string> DescribeAsync(StoreUsage usage)
     {
         Estimate? estimate = _last;
