@@ -1,4 +1,7 @@
 using System.Text;
+using ActorOrchestrator.Entities;
+using ActorOrchestrator.Entities.Ids;
+using ActorOrchestrator.Etcd;
 using ActorOrchestrator.EtcdServer;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -66,6 +69,23 @@ public sealed class EntityFileTests : IAsyncLifetime
         Assert.Contains("to/a", await RunAsync(1, "import", "to", _file, "--yes"), StringComparison.Ordinal);
 
         Assert.Equal("a/b", Assert.Single(await Notes("to").ListPageAsync(10)));
+    }
+
+    [Fact]
+    public async Task Old_ids_are_forgotten_only_after_a_confirmation()
+    {
+        await using var etcd = new EtcdClient(TestClient.Options(_etcd), _server.OpenTransport());
+        var store = new EntityStoreClient(new JobClient(etcd, KeyPrefix.Of("/app/")).Inboxes, "to");
+        var keys = new IdKeys(store.Keys.Inbox.Entities, "to", partition: 0);
+        long until = TimeProvider.System.GetUtcNow().AddHours(12).ToUnixTimeSeconds();
+        await etcd.Kv.PutAsync(keys.Chunk(until, number: 0), new string('x', 3 * IdHash.Bytes));
+
+        await RunAsync(2, "forget-ids", "to", "--older-than", "6h");
+        string preview = await RunAsync(0, "forget-ids", "to", "--older-than", "6h", "--dry-run");
+        Assert.Matches("(?s)3 ids.*applied.*kept", preview);
+        await RunAsync(0, "forget-ids", "to", "--older-than", "6h", "--yes");
+
+        Assert.Empty((await etcd.Kv.GetAsync(keys.Chunks)).Kvs);
     }
 
     private IEntities<string> Notes(string kind) => _host.Services.GetRequiredKeyedService<IEntities<string>>(kind);

@@ -71,7 +71,7 @@ public sealed class EntityMixTests
     private static void RequireBudget(EntityMemory memory)
     {
         Assert.InRange(memory.ActiveBytes, 0, 2 * memory.ActiveLimit);
-        Assert.InRange(memory.BodyBytes, 0, memory.BodyLimit);
+        Assert.InRange(memory.BodyBytes, 0, Budget / 4);
     }
 
     private static async ValueTask<int> HandleAsync(EntityBehavior<List<string>> entity, Work work, bool isRepaired)

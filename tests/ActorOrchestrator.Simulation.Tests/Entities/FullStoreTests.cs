@@ -118,7 +118,7 @@ public sealed class FullStoreTests
     private static StatusResponse StatusOf(EntityCluster test) =>
         test.Cluster.Time.Run(() => test.Cluster.Members[0].Etcd.Maintenance.StatusAsync().AsTask());
 
-    private static async Task ReclaimAsync(EntityCluster test, IEtcdClient etcd)
+    internal static async Task ReclaimAsync(EntityCluster test, IEtcdClient etcd)
     {
         test.Cluster.Etcd.CompactAsAnotherClient();
         test.Cluster.Time.Run(() => etcd.Maintenance.DefragmentAsync().AsTask());

@@ -13,7 +13,7 @@ public sealed class StoreContentsTests
     private static readonly string Large = new('x', 50_000);
 
     [Theory]
-    [InlineData("ids", "Shorten DuplicateWindow")]
+    [InlineData("ids", "within a day.*ao entity forget-ids.*only affects new calls")]
     [InlineData("states", "Delete entities")]
     [InlineData("backlog", "ao inbox list")]
     [InlineData("history", "ao store reclaim")]
