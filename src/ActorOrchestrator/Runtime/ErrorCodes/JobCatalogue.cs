@@ -60,9 +60,9 @@ internal static class JobCatalogue
             "AO-JOB-0314",
             "etcd is nearly full.",
             "The message says what fills it: ids, states, waiting commands, or history that is not compacted yet.",
-            "For history, run ao store reclaim, and start etcd with --auto-compaction-retention=5m. Ids expire within a "
-                + "day by default, and ao entity forget-ids frees those of entities sooner. A shorter DuplicateWindow "
-                + "only affects new calls. Otherwise delete data, or raise the quota."),
+            "For history, run ao store reclaim, and start etcd with --auto-compaction-retention=5m. Ids expire within "
+                + "a day by default, and ao entity forget-ids frees those of entities sooner. A shorter "
+                + "DuplicateWindow only affects new calls. Otherwise delete data, or raise the quota."),
         new(
             "AO-JOB-0315",
             "A job is quarantined because it crashes its process.",
