@@ -35,6 +35,10 @@ public readonly record struct CallOptions
     /// <summary>Whether a member answers the call without a quorum, so that an answer does not show that it works.
     /// </summary>
     internal bool IsProbe { get; init; }
+
+    /// <summary>Lowers <see cref="EtcdClientOptions.MaxReceiveBytes"/>. Each value takes a connection of its own.
+    /// </summary>
+    internal int? MaxReceiveBytes { get; init; }
 }
 
 /// <summary>Which failed calls the client retries automatically.</summary>

@@ -187,7 +187,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
             left,
             CallLane.Calls,
             ReadsSlowly: false,
-            _calls.Options.MaxReceiveBytes);
+            Math.Min(_calls.Options.MaxReceiveBytes, _options.MaxReceiveBytes ?? int.MaxValue));
         IEtcdCall call;
         TRequest request;
         lock (_gate)

@@ -55,7 +55,8 @@ public sealed record PagingOptions
 {
     private readonly int? _pageSize;
 
-    /// <summary>The number of keys per page. A page that is lost is read again with fewer.</summary>
+    /// <summary>The number of keys per page. A page that is lost or exceeds 32 MiB is read again with fewer.
+    /// </summary>
     /// <remarks>
     /// If it is not set, pages follow the size of the values. The first has 16 keys, or 1,000 without values, and later
     /// ones aim at 1 to 2 MiB. While more than 32,768 keys are left, they aim at up to 16 MiB: etcd walks all the rest

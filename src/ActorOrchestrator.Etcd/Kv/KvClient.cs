@@ -65,9 +65,10 @@ internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
         {
             RangeRequest request = plan.Next();
             request.KeysOnly = paging.KeysOnly;
+            CallOptions call = paging.Call with { MaxReceiveBytes = PagePlan.MaxAnswerBytesOf(request) };
             try
             {
-                return await calls.UnaryAsync(EtcdMethods.Range, request, paging.Call, cancel).ConfigureAwait(false);
+                return await calls.UnaryAsync(EtcdMethods.Range, request, call, cancel).ConfigureAwait(false);
             }
             catch (EtcdException lost) when (request.Limit > 1 && MayBeDueToSize(lost))
             {

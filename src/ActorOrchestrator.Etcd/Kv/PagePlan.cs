@@ -60,6 +60,12 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
         };
     }
 
+    /// <summary>A page that has grown among small values may meet large ones, and would then have gigabytes. Its answer
+    /// is refused, and it counts as lost.</summary>
+    /// <returns>Null for a page that cannot be that large.</returns>
+    public static int? MaxAnswerBytesOf(RangeRequest page) =>
+        page.KeysOnly || page.Limit <= SampleKeys ? null : (int)(2 * MaxBytes);
+
     /// <summary>Begins anew, at the store's revision by then. The size is kept.</summary>
     public RangeRequest First()
     {

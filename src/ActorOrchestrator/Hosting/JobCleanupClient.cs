@@ -7,6 +7,7 @@ using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Monitoring;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Hosting;
 
@@ -18,6 +19,7 @@ internal sealed class JobCleanupClient : IJobCleanup
     private readonly OrchestratorSetting _setting;
     private readonly JobKeys _keys;
     private readonly SharedTxnClient _shared;
+    private readonly RetryBoard.Streak _failures;
     private readonly ConcurrentDictionary<string, bool> _inFlight = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> _warnings = new(StringComparer.Ordinal);
 
@@ -26,6 +28,7 @@ internal sealed class JobCleanupClient : IJobCleanup
         _setting = setting;
         _keys = new JobKeys(setting.Reserved.Root);
         _shared = new SharedTxnClient(new EtcdCommitStore(setting.Etcd), _keys.PutMarker, setting.Continuations);
+        _failures = setting.Retries.For("deleting finished jobs", JobExpiry.MaxRetryDelay);
     }
 
     public void Expire(string path, KeyState spec) => _ = RunAloneAsync(path, () => ExpireAsync(path, spec));
@@ -60,6 +63,7 @@ internal sealed class JobCleanupClient : IJobCleanup
         try
         {
             TxnResponse answer = await _shared.SendAsync(spec.Key, purge, CancellationToken.None).ConfigureAwait(false);
+            _failures.End();
             if (!answer.Succeeded && answer.Responses[^1].ResponseRange.Count > 0)
             {
                 WarnOnce(JobAlerts.KeptCode, $"the finished job {path} is kept until its inbox is empty");
@@ -67,7 +71,7 @@ internal sealed class JobCleanupClient : IJobCleanup
         }
         catch (EtcdException failure)
         {
-            WarnOnce("AO-JOB-0305", $"finished jobs could not be deleted yet: {failure.Message}");
+            _failures.Fail(StoreFailure.Of(failure));
         }
     }
 

@@ -44,7 +44,8 @@ internal sealed class RetryBoard(TimeProvider time, Action<string, string> log)
     private TimeSpan Now => time.GetElapsedTime(0);
 
     /// <param name="work">What is retried, such as "deleting expired ids".</param>
-    public Streak For(string work) => new(this, work);
+    /// <param name="maxPause">Between two attempts, if that is more than a few seconds.</param>
+    public Streak For(string work, TimeSpan maxPause = default) => new(this, work, maxPause);
 
     private void Raise(Streak streak, TimeSpan now)
     {
@@ -55,7 +56,7 @@ internal sealed class RetryBoard(TimeProvider time, Action<string, string> log)
     }
 
     /// <summary>The failures in a row of one loop.</summary>
-    internal sealed class Streak(RetryBoard board, string work)
+    internal sealed class Streak(RetryBoard board, string work, TimeSpan maxPause)
     {
         private volatile StoreFailure? _cause;
         private TimeSpan _lastAt;
@@ -102,7 +103,7 @@ internal sealed class RetryBoard(TimeProvider time, Action<string, string> log)
             }
         }
 
-        public bool IsFailingAt(TimeSpan now) => _cause is not null && now - _lastAt < Recovery;
+        public bool IsFailingAt(TimeSpan now) => _cause is not null && now - _lastAt < maxPause + Recovery;
 
         public bool HasSameCause(Streak other, TimeSpan now) =>
             IsFailingAt(now) && string.Equals(_cause?.Code, other._cause?.Code, StringComparison.Ordinal);

@@ -33,6 +33,19 @@ public sealed class PagedReadTests
         Assert.Equal([16, 984], Read(etcd).Select(page => page.Kvs.Count));
     }
 
+    [Fact]
+    public void A_page_that_has_grown_among_small_values_does_not_bring_all_large_ones_at_once()
+    {
+        ModelEtcd etcd = Filled(keys: 20, valueBytes: 1, FaultPlan.None);
+        string large = new('x', 1 << 20);
+        Assert.All(Enumerable.Range(0, 34), key => etcd.Foreign([new ForeignWrite($"/a/large/{key}", large)]));
+
+        List<RangePage> pages = Read(etcd);
+
+        Assert.Equal(54, pages.Sum(page => page.Kvs.Count));
+        Assert.InRange(pages.Max(page => page.Kvs.Sum(stored => stored.Value.Length)), 0, 32 << 20);
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData(10)]

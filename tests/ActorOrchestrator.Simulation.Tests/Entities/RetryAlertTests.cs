@@ -96,6 +96,26 @@ public sealed class RetryAlertTests
     }
 
     [Fact]
+    public async Task A_finished_job_that_cannot_be_deleted_is_reported_between_its_rare_attempts_too()
+    {
+        // Only the deletion of a job names the keys of its reminders.
+        FaultPlan denied = FaultPlan.None.With(
+            new FaultTrigger.Chance(1), new Fault.DenyPermission(),
+            new FaultMatch("Txn", $"{Durable.Mailroom.Root}reminder/jobs/"));
+        await using EntityCluster test = await EntityCluster.StartAsync(
+            etcd: new() { Faults = denied },
+            options: o => o.AddJobs<int>("jobs", _ => Task.CompletedTask, KeepBriefly));
+        test.Cluster.Time.Run(() => test.Cluster.Members[0].Process.Jobs<int>().TryAddAsync("once", 0));
+
+        await test.WaitAsync(300);
+
+        Assert.StartsWith("deleting finished jobs", Assert.Single(await FindingsAsync(test.Cluster)).Reason);
+
+        static void KeepBriefly(JobOptions<int> jobs) =>
+            (jobs.Lifetime, jobs.KeepFinished) = (JobLifetime.Once, TimeSpan.FromSeconds(30));
+    }
+
+    [Fact]
     public void An_outage_is_not_repeated_for_each_member_that_retries()
     {
         Trouble[] retries = [new Trouble(Code, "reading keeps failing", IsFatal: false, TimeSpan.Zero)];

@@ -24,7 +24,7 @@ internal sealed class GrpcChannels(NetworkOptions options)
             Credentials = link.Endpoint.Tls ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
             HttpHandler = CreateHandler(),
             DisposeHttpClient = true,
-            MaxReceiveMessageSize = options.MaxReceiveBytes,
+            MaxReceiveMessageSize = Math.Min(options.MaxReceiveBytes, link.MaxReceiveBytes),
             ServiceConfig = new ServiceConfig(),
             ThrowOperationCanceledOnCancellation = true,
         };

@@ -18,6 +18,8 @@ internal sealed class GrpcLink(
 
     public CallLane Lane => lane;
 
+    public required int MaxReceiveBytes { get; init; }
+
     public int OpenCalls => Calls().Length;
 
     /// <returns>Null if the link is closed.</returns>

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Etcd.Channels.Network;
 internal sealed class NetworkTransport(Func<GrpcLink, (GrpcChannel? Channel, CallInvoker Invoker)> open)
     : IEtcdTransport
 {
-    private readonly ConcurrentDictionary<(EtcdEndpoint, CallLane), GrpcLink> _links = [];
+    private readonly ConcurrentDictionary<(EtcdEndpoint, CallLane, int), GrpcLink> _links = [];
     private readonly Lock _gate = new();
     private bool _isClosed;
 
@@ -28,7 +28,11 @@ internal sealed class NetworkTransport(Func<GrpcLink, (GrpcChannel? Channel, Cal
     {
         ArgumentNullException.ThrowIfNull(endpoint);
         ArgumentNullException.ThrowIfNull(sink);
-        return new GrpcCall(_links.GetValueOrDefault((endpoint, head.Lane)) ?? Add(endpoint, head.Lane), head, sink);
+
+        // Only a channel can refuse a large answer by its length, before it is in memory.
+        GrpcLink link = _links.GetValueOrDefault((endpoint, head.Lane, head.MaxReceiveBytes))
+            ?? Add(endpoint, head.Lane, head.MaxReceiveBytes);
+        return new GrpcCall(link, head, sink);
     }
 
     /// <summary>Ends the calls that are open, and closes the channels.</summary>
@@ -47,7 +51,7 @@ internal sealed class NetworkTransport(Func<GrpcLink, (GrpcChannel? Channel, Cal
         return ValueTask.CompletedTask;
     }
 
-    private GrpcLink Add(EtcdEndpoint endpoint, CallLane lane)
+    private GrpcLink Add(EtcdEndpoint endpoint, CallLane lane, int maxReceiveBytes)
     {
         lock (_gate)
         {
@@ -61,7 +65,9 @@ internal sealed class NetworkTransport(Func<GrpcLink, (GrpcChannel? Channel, Cal
                 }
             }
 
-            GrpcLink link = _links.GetOrAdd((endpoint, lane), _ => new GrpcLink(endpoint, lane, open));
+            GrpcLink link = _links.GetOrAdd(
+                (endpoint, lane, maxReceiveBytes),
+                _ => new GrpcLink(endpoint, lane, open) { MaxReceiveBytes = maxReceiveBytes });
             if (_isClosed)
             {
                 link.Dispose();

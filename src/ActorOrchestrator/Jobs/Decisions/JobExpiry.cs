@@ -9,7 +9,7 @@ internal sealed class JobExpiry
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
 
     // The leader does not watch inboxes, so it asks again whether that of an expired job has become empty.
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<string, Entry> _jobs = new(StringComparer.Ordinal);
     private readonly SortedSet<(DateTimeOffset At, string Path)> _queue = new(
