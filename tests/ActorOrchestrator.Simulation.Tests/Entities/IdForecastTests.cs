@@ -13,6 +13,8 @@ public sealed class IdForecastTests
 {
     private const int StepsPerHour = 6;
 
+    private static readonly IdRetention Retention = new(IdRetention.DefaultReplyWindow, OutlastsReply: true);
+
     private readonly IdLog _ids = new(new IdKeys("/", "kind", partition: 0));
     private readonly IdForecast _forecast;
     private DateTimeOffset _now = DateTimeOffset.UnixEpoch.AddYears(50);
@@ -58,7 +60,7 @@ public sealed class IdForecastTests
         for (int step = 0; step < steps; step++)
         {
             HandledId[] handled = [.. Enumerable.Range(0, calls).Select(_ => NextId())];
-            _ids.Append(IdRetention.OfId(window: null).GenerationAt(_now, _now), handled).OnCommitted();
+            _ids.Append(Retention.GenerationAt(_now, _now), handled).OnCommitted();
             _now += TimeSpan.FromMinutes(10);
             while (_ids.HasExpired(_now))
             {
