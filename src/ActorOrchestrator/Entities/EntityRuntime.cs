@@ -29,6 +29,7 @@ internal sealed class EntityRuntime
         _watches = setting.Options.Jobs.Where(kind => kind.Entities is not null).ToDictionary(
             kind => kind.Name, kind => new StateWatchClient(setting, new(Keys, kind.Name)), StringComparer.Ordinal);
         Sender = new EntitySender(setting, Store, FindRoute);
+        Openings = new OpeningGate(setting.Continuations);
         Room = new StoreRoom(space, setting.Time);
         long memory = setting.Options.Advanced.EntityMemoryBytes;
         Memory = new EntityMemory(memory > 0 ? memory : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4);
@@ -41,6 +42,8 @@ internal sealed class EntityRuntime
     public LocalPartitions Partitions { get; }
 
     public InboxChecks Checks { get; }
+
+    public OpeningGate Openings { get; }
 
     public EntityMemory Memory { get; }
 
