@@ -61,7 +61,7 @@ public sealed class JobPlacerTests
     public void A_job_that_its_draining_member_has_released_is_placed_before_those_that_still_run()
     {
         DateTimeOffset now = DateTimeOffset.UnixEpoch;
-        var placer = new KindPlacer(Keys, new Placement());
+        var placer = new KindPlacer(Keys, "work", new Placement(), new PartitionMoves());
         placer.Change("work/running").Claim = new Claim("draining", now, "");
         foreach (string path in (string[])["work/running", "work/released"])
         {
@@ -77,7 +77,7 @@ public sealed class JobPlacerTests
     [Fact]
     public void A_write_that_was_refused_is_planned_again()
     {
-        var placer = new KindPlacer(Keys, new Placement());
+        var placer = new KindPlacer(Keys, "work", new Placement(), new PartitionMoves());
         placer.Change("work/1").Want(new JobSpec(), revision: 1);
 
         Assert.Single(placer.Plan([new("a", 1, [], 1)], mayBalance: false, DateTimeOffset.UnixEpoch).Writes);
@@ -89,7 +89,7 @@ public sealed class JobPlacerTests
     {
         DateTimeOffset start = DateTimeOffset.UnixEpoch;
         Candidate[] members = [new("a", 1, [], Joined: 1), new("b", 1, [], Joined: 2)];
-        var placer = new KindPlacer(Keys, new Placement());
+        var placer = new KindPlacer(Keys, "work", new Placement(), new PartitionMoves());
         PlacedJob job = placer.Change("work/1");
         job.Want(new JobSpec(), revision: 1);
         job.Places.Add(("b", new Assignment(1, "", 0, start) { FailedOn = [1] }));

@@ -20,6 +20,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
     private static readonly TimeSpan RemovalRetry = TimeSpan.FromSeconds(5);
 
     private readonly JobExpiry _expiry = new();
+    private readonly PartitionMoves _partitionMoves = new();
     private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _quarantined = new(StringComparer.Ordinal);
     private readonly Dictionary<string, KindPlacer> _kinds = new(StringComparer.Ordinal);
@@ -54,10 +55,17 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
 
         (_isLoaded, _wasDeploying) = (true, isDeploying);
         bool isSettled = context.Elapsed >= _settledAt && !_offers.Values.Any(one => one.Offer.Draining);
+        _partitionMoves.AdvanceTo(context.Elapsed);
+        bool mayHaveToWait = !isSettled || !_partitionMoves.IsEmpty;
         List<PatchGroup> groups = [];
         foreach (string kind in _due.Union(_uneven.Where(_ => isSettled), StringComparer.Ordinal).ToList())
         {
-            groups.AddRange(Plan(kind, isSettled && _uneven.Contains(kind), context.Now));
+            // A hundred kinds can wait for their turn through thousands of ticks, which need not plan them.
+            bool awaitsTurn = _partitionMoves.IsFull && !_due.Contains(kind) && HasPartitions(kind);
+            if (!awaitsTurn)
+            {
+                groups.AddRange(Plan(kind, isSettled && _uneven.Contains(kind), context.Now));
+            }
         }
 
         groups.AddRange(_schedules.Restore(keys, Exists));
@@ -67,7 +75,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         // What is committed brings the next tick. The timer is for what is refused, and for the ends of waits.
         TimeSpan?[] timers =
         [
-            groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
+            groups.Count > 0 || (_uneven.Count > 0 && mayHaveToWait) ? Settling / 4 : null,
             isDeploying ? _deployEndsAt - context.Elapsed : null,
             _expiry.TimeUntilNext(context.Now),
             removed.Length > 0 ? RemovalRetry : null,
@@ -186,8 +194,8 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
 
         if (!_kinds.TryGetValue(kind, out KindPlacer? placer))
         {
-            placer = new KindPlacer(
-                keys, new Placement { ExplainWait = kind is ScheduleDefinition.Kind ? ExplainSchedule : null });
+            var placement = new Placement { ExplainWait = kind is ScheduleDefinition.Kind ? ExplainSchedule : null };
+            placer = new KindPlacer(keys, kind, placement, _partitionMoves);
             _kinds[kind] = placer;
         }
 
@@ -217,7 +225,8 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
 
     private List<PatchGroup> Plan(string kind, bool mayBalance, DateTimeOffset now)
     {
-        (List<PatchGroup> writes, bool isBalanced) = _kinds[kind].Plan(CandidatesFor(kind), mayBalance, now);
+        (List<PatchGroup> writes, bool isBalanced) =
+            _kinds[kind].Plan(CandidatesFor(kind), mayBalance, now, HasPartitions(kind));
         Include(_due, kind, writes.Count > 0);
         if (isBalanced)
         {
@@ -226,6 +235,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
 
         return writes;
     }
+
+    private bool HasPartitions(string kind) =>
+        _offers.Values.Any(one => one.Offer.Kinds.GetValueOrDefault(kind) is { RemembersIds: true });
 
     private string? ExplainSchedule(Placeable job) =>
         _schedules.IsOffered(JobAddress.FromPath(job.Path).Id) ? null : ScheduleOffers.NotOffered;

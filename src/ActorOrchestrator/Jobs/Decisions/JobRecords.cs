@@ -86,8 +86,8 @@ internal sealed record KindOffer(int Capacity, string[] Labels)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public Fitness Fitness { get; init; }
 
-    /// <summary>Set for entities, and read only by release 0.6.0. Without it, that release declines all direct calls to
-    /// the kind, and keeps a key for the id of each call.</summary>
+    /// <summary>Set for entities, so the leader knows that the jobs are partitions. Without it, release 0.6.0 declines
+    /// all direct calls to the kind, and keeps a key for the id of each call.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RemembersIds { get; init; }
 }
@@ -115,6 +115,11 @@ internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeO
     /// restarted under the same name gets a new chance.</summary>
     public long[]? FailedOn { get; init; }
 
+    /// <summary>Whether it is a partition that another member held. Its next owner then reports when it has opened; see
+    /// <see cref="Claim.IsOpening"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHandover { get; init; }
+
     /// <summary>Of a wait: release 0.4.0 took the schedule for removed. Declared so that a rewrite clears it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRemoved { get; init; }
@@ -130,6 +135,11 @@ internal sealed record Claim(string Member, DateTimeOffset Since, string Why)
     /// <summary>Whether a move for balance would lose work, or disturb the search for the cause of a crash.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsImmovable { get; init; }
+
+    /// <summary>Whether it is a partition that was handed over, and serves no calls yet. Further partitions wait for
+    /// it; see <see cref="PartitionMoves"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOpening { get; init; }
 
     /// <summary>The lease of the owner's session, if the claim lies under another one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -2,7 +2,8 @@ namespace ActorOrchestrator.Jobs;
 
 /// <summary>Tells the <see cref="Placement"/> of one kind which jobs have changed, and turns its moves into writes.
 /// Pure.</summary>
-internal sealed class KindPlacer(JobKeys keys, Placement placement)
+/// <param name="partitionMoves">Shared by all kinds.</param>
+internal sealed class KindPlacer(JobKeys keys, string kind, Placement placement, PartitionMoves partitionMoves)
 {
     // Each move for balance pauses a job that was well, so only so many are under way.
     private const int MaxMoving = 64;
@@ -30,8 +31,9 @@ internal sealed class KindPlacer(JobKeys keys, Placement placement)
         return job;
     }
 
+    /// <param name="hasPartitions">Whether the jobs are the partitions of entities.</param>
     public (List<PatchGroup> Writes, bool IsBalanced) Plan(
-        IEnumerable<Candidate> members, bool mayBalance, DateTimeOffset now)
+        IEnumerable<Candidate> members, bool mayBalance, DateTimeOffset now, bool hasPartitions = false)
     {
         while (_histories.TryPeek(out _, out DateTimeOffset expiresAt) && expiresAt <= now)
         {
@@ -45,15 +47,23 @@ internal sealed class KindPlacer(JobKeys keys, Placement placement)
             Refresh(job, now);
         }
 
-        PlacementPlan plan = placement.Plan(members, mayBalance ? MaxMoving - _moving : 0, MaxPlaced);
+        int room = hasPartitions ? partitionMoves.RoomFor(kind) : MaxMoving - _moving;
+        PlacementPlan plan = placement.Plan(members, mayBalance ? room : 0, MaxPlaced);
         List<PatchGroup> writes = [];
         foreach (Move move in plan.Moves)
         {
             var job = (PlacedJob)move.Job;
             changed.Remove(job);
+            bool isHandover = hasPartitions && job.IsClaimed && move.To is not null;
+            if (isHandover)
+            {
+                partitionMoves.Add(job.Path);
+            }
+
             writes.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)
             {
                 FailedOn = job.FailedOn.Length > 0 ? job.FailedOn : null,
+                IsHandover = isHandover,
             }));
         }
 
@@ -78,6 +88,11 @@ internal sealed class KindPlacer(JobKeys keys, Placement placement)
         _moving -= job.IsMoving ? 1 : 0;
         job.Refresh(now);
         _moving += job.IsMoving ? 1 : 0;
+        if (!job.IsMoving && job.Claim is not { IsOpening: true })
+        {
+            partitionMoves.Remove(job.Path);
+        }
+
         if (job.HistoryExpiresAt is { } expiry && expiry != queuedExpiry)
         {
             _histories.Enqueue(job.Path, expiry);

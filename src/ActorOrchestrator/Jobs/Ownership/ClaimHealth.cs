@@ -38,6 +38,9 @@ internal sealed class ClaimHealth(
     /// <summary>Whether the job is to be quarantined.</summary>
     public bool IsGuilty { get; private set; }
 
+    /// <summary>Whether the job is a partition that has begun to serve calls under this claim.</summary>
+    public bool HasOpened { get; set; }
+
     public int Crashes => Crash?.Crashes ?? 0;
 
     public bool IsTestedAlone => Crash is { Probation: Probation.Alone };
@@ -87,9 +90,10 @@ internal sealed class ClaimHealth(
             ? lifetime is JobLifetime.Once
             : activation.Instance is { HasReadStopping: false };
         bool isImmovable = (_hasRunUnstoppably && runsToItsEnd) || Crash is { Probation: not Probation.None };
-        return (claim.IsFailing, claim.IsImmovable) == (IsFailing, isImmovable)
+        bool isOpening = claim.IsOpening && !HasOpened;
+        return (claim.IsFailing, claim.IsImmovable, claim.IsOpening) == (IsFailing, isImmovable, isOpening)
             ? claim
-            : claim with { IsFailing = IsFailing, IsImmovable = isImmovable };
+            : claim with { IsFailing = IsFailing, IsImmovable = isImmovable, IsOpening = isOpening };
     }
 
     public void OnStarted()

@@ -63,6 +63,8 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     /// <summary>Whether an instance runs, and was not asked to end.</summary>
     public bool IsRunning => _activation.IsRunning;
 
+    public bool IsPartition => _activation.Kind.Entities is not null;
+
     /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
     public bool IsKept { get; set; }
 
@@ -147,6 +149,13 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
     public void Submit(FencedCommit commit, Action<JobException?> then)
     {
         (_submitted ??= new SubmittedCommit()).Begin(commit, then);
+        NotifyChanged();
+    }
+
+    /// <summary>The partition has begun to serve calls.</summary>
+    public void OnOpened()
+    {
+        _health?.HasOpened = true;
         NotifyChanged();
     }
 
@@ -340,6 +349,7 @@ internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
         var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "")
         {
             Session = _lease.Id == _host.Lease ? null : _host.Lease,
+            IsOpening = IsPartition && Assignment is { IsHandover: true },
         };
         return (Txns.Claim(Address, claim, _lease.Id, _activation.Kind.IsSingleton), OnRead);
     }

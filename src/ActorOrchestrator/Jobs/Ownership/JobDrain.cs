@@ -1,3 +1,4 @@
+using ActorOrchestrator.Keys;
 using static ActorOrchestrator.Reactors.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Jobs.Ownership;
@@ -5,7 +6,8 @@ namespace ActorOrchestrator.Jobs.Ownership;
 /// <summary>Decides when the running jobs of a draining member are asked to stop.</summary>
 /// <remarks>A job keeps running until the leader has reassigned it and the window has room. It is in the window from
 /// its stop until its next owner has claimed it, so its pause depends on the window and not on the number of jobs. If
-/// no other member stays, the window waits only for releases.</remarks>
+/// no other member stays, the window waits only for releases. Reassigned partitions of entities take longer to
+/// start, and are left to a <see cref="PartitionDrain"/>.</remarks>
 /// <param name="letGo">Has a job stop.</param>
 internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJob> letGo)
 {
@@ -32,6 +34,7 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     private readonly Queue<HeldJob> _kept = new();
     private readonly Queue<HeldJob> _reassigned = new();
     private readonly Dictionary<string, (HeldJob Job, TimeSpan Since)> _window = new(StringComparer.Ordinal);
+    private readonly PartitionDrain _partitions = new();
     private TimeSpan? _caughtUpAt;
     private TimeSpan _leaderSeenAt;
     private TimeSpan _deadline;
@@ -54,8 +57,11 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
             _kept.Enqueue(job);
         }
 
-        // Fewer jobs never fill the window.
-        if (_kept.Count > Window)
+        int partitions = _kept.Count(job => job.IsPartition);
+        _partitions.Begin(partitions, Now, time);
+
+        // Fewer jobs never wait for a successor.
+        if (_kept.Count > Window || partitions > PartitionMoves.MaxPerKind)
         {
             _unfollow = host.Follow("successors", host.Keys.ClaimsPrefix, OnClaims, showsOnlyChanges: true);
         }
@@ -70,7 +76,14 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     {
         _leaderSeenAt = Now;
         _caughtUpAt ??= Now + CatchUp;
-        _reassigned.Enqueue(job);
+        if (job.IsPartition)
+        {
+            _partitions.OnUnassigned(job);
+        }
+        else
+        {
+            _reassigned.Enqueue(job);
+        }
     }
 
     /// <summary>The last member waits for no successor, so an empty window is refilled before the next step.</summary>
@@ -114,9 +127,14 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
         {
             StopNext(_reassigned, JobsPerStep);
         }
-        else if (Now - _leaderSeenAt >= LeaderWait + (LeaderWaitPerJob * _kept.Count))
+        else if (Now - _leaderSeenAt >= LeaderWait + (LeaderWaitPerJob * _kept.Count) && !_partitions.HasWaiting)
         {
             StopNext(_kept, JobsPerStep);
+        }
+
+        if (!_isLastMember && Now >= _caughtUpAt)
+        {
+            _partitions.TakeDue(Now, kindsElsewhere).ForEach(LetGo);
         }
 
         if (Now >= _deadline)
@@ -160,6 +178,11 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     private void Stop(HeldJob job)
     {
         _window[job.Address] = (job, Now);
+        LetGo(job);
+    }
+
+    private void LetGo(HeldJob job)
+    {
         job.IsKept = false;
         letGo(job);
     }
@@ -168,9 +191,21 @@ internal sealed class JobDrain(JobHost host, OtherMembers members, Action<HeldJo
     {
         foreach (KeyChange change in mirrored.Changes)
         {
-            if (change.After is { Version: 1 } && host.Keys.Claims.TryParse(change.Key, out string? path))
+            if (change.After is not { } stored || !host.Keys.Claims.TryParse(change.Key, out string? path))
+            {
+                continue;
+            }
+
+            if (stored.Version == 1)
             {
                 _window.Remove(path);
+            }
+
+            // A successor of release 0.6.0 does not report its opening, so its claim counts as open.
+            if (stored.Read(host.Keys.Claims.Form) is Lookup<Claim>.Found { Value: { IsOpening: false } claim }
+                && !claim.Member.Equals(host.Setting.MemberId, StringComparison.Ordinal))
+            {
+                _partitions.OnOpenedElsewhere(path);
             }
         }
     }

@@ -39,6 +39,16 @@ internal sealed class LoopJob(JobInstance job)
 
     public void Stop() => _held.Host.Later(() => _held.Host.Stop(_loop!));
 
+    /// <summary>Says that the loop serves calls, so that the next partition may move.</summary>
+    public void ReportOpen() => _held.Host.Later(() =>
+    {
+        // The claim may already belong to a later instance.
+        if (job.IsHeld)
+        {
+            _held.OnOpened();
+        }
+    });
+
     /// <summary>Runs on the host's loop, after the other answers to the request that it is handling.</summary>
     public void AfterAnswers(Action action) => _held.Host.Later(action);
 
