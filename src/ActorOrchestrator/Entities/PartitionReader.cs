@@ -20,9 +20,15 @@ internal sealed class PartitionReader(PartitionContext context)
     // Only the partition removes its commands, so it has passed on exactly those that were created up to here.
     private long _revision;
 
+    // An opening that is repeated continues with these. Only the owner adds ids, so the parts need no common revision.
+    private IdLog? _ids;
+    private KeyRange[]? _unreadIds;
+
     private IEtcdClient Etcd => context.Setting.Etcd;
 
     private EntityInboxKeys Inbox => context.Keys.Inbox;
+
+    private KeyRange Commands => Inbox.Segments(context.Keys.Address, context.FirstHash, context.EndHash);
 
     /// <summary>Stores the layout, or checks the stored one. With another, two partitions could own one entity.
     /// </summary>
@@ -59,6 +65,7 @@ internal sealed class PartitionReader(PartitionContext context)
                 + "Partitions to the stored number.";
     }
 
+    /// <summary>It can be called again after a failure of etcd, and keeps the ids that it has read.</summary>
     /// <exception cref="JobException">The stored layout differs or lacks this partition, or an id is
     /// damaged.</exception>
     public async Task<StoredPartition> OpenAsync()
@@ -75,6 +82,10 @@ internal sealed class PartitionReader(PartitionContext context)
             Inbox.FullMarker(context.Kind, context.FirstHash), Inbox.FullMarker(context.Kind, context.EndHash));
         string limitKey = Inbox.InboxLimit(context.Kind);
         var request = new TxnRequest { Success = { Op.Get(markers), Op.Get(context.ReportKey), Op.Get(limitKey) } };
+        _ids ??= new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
+        _unreadIds ??= _ids.Ranges;
+        request.Success.Add(TxnParts.Count(Commands));
+        request.Success.AddRange(_unreadIds.Select(TxnParts.Count));
         var store = new EtcdCommitStore(Etcd);
         TxnResponse read = await store.TxnAsync(request).ConfigureAwait(false);
         if (context.Number == 0 && EntityInboxKeys.LimitOf(read.Responses[2].ResponseRange) != context.Spec.InboxLimit)
@@ -83,15 +94,17 @@ internal sealed class PartitionReader(PartitionContext context)
             await store.TxnAsync(new() { Success = { publish } }).ConfigureAwait(false);
         }
 
-        var ids = new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
-        foreach (KeyRange range in ids.Ranges)
+        // Thousands of partitions without ids would otherwise wait for each other at the gate.
+        RangeResponse[] counts = [.. read.Responses.Skip(3).Select(response => response.ResponseRange)];
+        _unreadIds = [.. _unreadIds.Where((_, index) => counts[index + 1].Count > 0)];
+        if (_unreadIds.Length > 0)
         {
-            await ReadAllAsync(range, ids.Load).ConfigureAwait(false);
+            await ReadIdsAsync(_ids, hasCommands: counts[0].Count > 0).ConfigureAwait(false);
         }
 
-        ids.EndLoading();
+        _ids.EndLoading();
         return new StoredPartition(
-            read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), ids);
+            read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), _ids);
     }
 
     /// <summary>Posts each command once, in the order of their commits. It can be called again after a failure.
@@ -100,9 +113,10 @@ internal sealed class PartitionReader(PartitionContext context)
     /// <returns>Only if the client of etcd was closed.</returns>
     public async Task<bool> FollowAsync(Action<List<EntityCommand>, long> onCommands)
     {
-        KeyRange range = Inbox.Segments(context.Keys.Address, context.FirstHash, context.EndHash);
+        KeyRange range = Commands;
         CancellationToken lost = context.Job.Lost;
         long listedAt = await ListAsync(range, onCommands).ConfigureAwait(false);
+        context.Owner.ReportOpen();
         IEtcdWatcher watcher =
             Etcd.Watch.Open(new(range) { StartRevision = listedAt + 1, NoDelete = true, ProgressNotify = true });
         await using (watcher.ConfigureAwait(false))
@@ -118,14 +132,31 @@ internal sealed class PartitionReader(PartitionContext context)
         return true;
     }
 
-    private async Task ReadAllAsync(KeyRange range, Action<KeyValue> take)
+    // A partition whose request has failed gives up its place, so that it cannot keep the others out.
+    private async Task ReadIdsAsync(IdLog ids, bool hasCommands)
     {
-        await foreach (RangePage page in Etcd.Kv.RangePagesAsync(range, null, context.Job.Lost).ConfigureAwait(false))
+        CancellationToken lost = context.Job.Lost;
+        OpeningGate gate = context.Setting.Entities.Openings;
+        await gate.EnterAsync(isUrgent: hasCommands, lost).ConfigureAwait(false);
+        try
         {
-            foreach (KeyValue stored in page.Kvs)
+            while (_unreadIds is [var range, .. var laterRanges])
             {
-                take(stored);
+                await foreach (RangePage page in Etcd.Kv.RangePagesAsync(range, null, lost).ConfigureAwait(false))
+                {
+                    foreach (KeyValue stored in page.Kvs)
+                    {
+                        ids.Load(stored);
+                        _unreadIds[0] = KeyRange.Between(ByteString.CopyFrom([.. stored.Key.Span, 0]), range.End);
+                    }
+                }
+
+                _unreadIds = laterRanges;
             }
+        }
+        finally
+        {
+            gate.Leave();
         }
     }
 
