@@ -16,6 +16,9 @@ internal sealed record BankSettings(string Name, string Etcd)
 {
     public bool IsClient { get; init; }
 
+    /// <summary>How many kinds of accounts there are.</summary>
+    public int Kinds { get; init; } = 1;
+
     /// <summary>Whether calls to other processes go through etcd.</summary>
     public bool StoresCalls { get; init; }
 
@@ -36,7 +39,10 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
 
     public static int Partitions { get; } = new EntityOptions<Balance>().Partitions;
 
-    public IEntities<Balance> Accounts { get; } = host.Services.GetRequiredService<IEntities<Balance>>();
+    public IEntities<Balance> Accounts { get; } =
+        host.Services.GetRequiredKeyedService<IEntities<Balance>>(Account.Kind);
+
+    public static string KindName(int kind) => kind == 0 ? Account.Kind : $"{Account.Kind}{kind}";
 
     public static async Task<BankHost> StartAsync(BankSettings settings)
     {
@@ -76,6 +82,10 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
     public Task<long> DepositAsync(string account) =>
         Accounts.CallAsync<long>(account, new Deposit(1), $"{Guid.NewGuid():N}");
 
+    public Task<long> DepositAsync(int kind, string account) =>
+        host.Services.GetRequiredKeyedService<IEntities<Balance>>(KindName(kind))
+            .CallAsync<long>(account, new Deposit(1), $"{Guid.NewGuid():N}");
+
     public Task WaitForShutdownAsync() => host.WaitForShutdownAsync();
 
     public async ValueTask DisposeAsync()
@@ -106,13 +116,16 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
             options.AddProjection<BalanceRows, Balance>(BalanceRows.Name);
         }
 
-        if (settings.IsClient)
+        foreach (string kind in Enumerable.Range(0, settings.Kinds).Select(KindName))
         {
-            options.AddEntityClient<Balance>(Account.Kind);
-        }
-        else
-        {
-            options.AddEntities<Account, Balance>(Account.Kind);
+            if (settings.IsClient)
+            {
+                options.AddEntityClient<Balance>(kind);
+            }
+            else
+            {
+                options.AddEntities<Account, Balance>(kind);
+            }
         }
     }
 }

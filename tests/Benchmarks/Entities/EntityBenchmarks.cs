@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
 using Benchmarks.Jobs.Durable;
@@ -8,6 +9,7 @@ namespace Benchmarks.Entities;
 internal static class EntityBenchmarks
 {
     private const string Short = "--short";
+    private const string Rate = "--rate=";
 
     /// <param name="arguments">Options, and rows; all if none is named.</param>
     public static Task<int> RunAsync(string[] arguments)
@@ -16,7 +18,14 @@ internal static class EntityBenchmarks
         int accounts = isShort ? 20_000 : 1_000_000;
         int rounds = isShort ? 1 : 5;
         var idleWindow = TimeSpan.FromSeconds(isShort ? 10 : 60);
-        string[] names = [.. arguments.Where(argument => argument is not Short)];
+        string? rateOption = Array.Find(arguments, argument => argument.StartsWith(Rate, StringComparison.Ordinal));
+        int rate = rateOption is null
+            ? AgedRows.DefaultRate
+            : int.Parse(rateOption[Rate.Length..], CultureInfo.InvariantCulture);
+        int kinds = isShort ? 10 : 100;
+        string[] names = [.. arguments.Where(argument => argument is not Short && argument != rateOption)];
+        var aged = new AgedRows(rate, rounds);
+        string ids = $"the ids of {rate:N0} calls a second for a day";
         var deposits = new DepositRows();
         string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";
         Row[] rows =
@@ -33,8 +42,12 @@ internal static class EntityBenchmarks
             new("watcher", "in the caller's process; peer: a lone call", _ => StateRows.WatchAsync()),
             new("read-all", $"{accounts:N0} states; peer: bare range reads", _ => StateRows.ReadAllAsync(accounts)),
             new("watches", "30 members; peer: 3", _ => ScaleRows.WatchesAsync()),
+            new("aged-call", $"{ids}; peer: a new store", _ => aged.CallAsync()),
+            new("aged-start", $"{ids}; peer: one bare read of them", _ => aged.StartAsync()),
+            new("aged-deploy", $"{ids}; three hosts are replaced one by one", _ => aged.DeployAsync()),
+            new("aged-join", $"{ids}; {kinds} kinds, and a second host joins", _ => aged.JoinAsync(kinds)),
         ];
         return RowTable.RunAsync(rows, names, async () =>
-            $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd: {await EtcdBinary.First.VersionAsync()})");
+            $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd, aged: {await EtcdBinary.First.VersionAsync()})");
     }
 }
