@@ -20,6 +20,7 @@ internal sealed class AgedRows(int rate, int rounds)
     private const int CallsPerRound = 20_000;
 
     private static readonly TimeSpan CallInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan ClaimsInterval = TimeSpan.FromSeconds(3);
 
     private static readonly ImmutableArray<string> AccountPerPartition =
     [
@@ -106,21 +107,30 @@ internal sealed class AgedRows(int rate, int rounds)
 
         var clock = Stopwatch.StartNew();
         using MemberProcess second = store.StartHost("second");
-        Task joined = RealTime.UntilAsync(HasHalfAsync, every: TimeSpan.FromSeconds(1));
-        TimedCall[] calls = await CallDuringAsync(caller, kinds, joined);
+        TimedCall[] calls = await CallDuringAsync(caller, kinds, UntilJoinedAsync());
         yield return new Figure($"calls that time out, of {calls.Length:N0}", calls.Count(call => call.HasTimedOut), "")
             .AtMost(0);
         yield return new Figure("the median call", Figure.Median(calls.Select(call => call.Seconds)), "s");
         yield return new Figure("the longest call", calls.Max(call => call.Seconds), "s");
         yield return new Figure("the join", clock.Elapsed.TotalSeconds, "s");
 
-        async Task<bool> HasHalfAsync()
+        async Task UntilJoinedAsync()
         {
-            RangeResponse claims = await store.Client.Kv.GetAsync(AgedStore.Jobs.ClaimsPrefix.Range);
-            int held = claims.Kvs.Count(stored => KeyState.Of(stored).Read(AgedStore.Jobs.Claims.Form)
-                is Lookup<Claim>.Found { Value.Member: "second" });
-            return held >= kinds * BankHost.Partitions / 2;
+            while (await CountOpenedAsync(store, second.Name) < kinds * BankHost.Partitions / 2)
+            {
+                await RealTime.DelayAsync(ClaimsInterval);
+            }
         }
+    }
+
+    private static async Task<int> CountOpenedAsync(AgedStore store, string member)
+    {
+        KeyRange range = AgedStore.Jobs.ClaimsPrefix.Range;
+        var read = new RangeRequest { Key = range.Key, RangeEnd = range.End };
+        RangeResponse claims = await store.Client.Kv.RangeAsync(read, Store.Slow);
+        return claims.Kvs.Select(stored => KeyState.Of(stored).Read(AgedStore.Jobs.Claims.Form))
+            .OfType<Lookup<Claim>.Found>()
+            .Count(claim => !claim.Value.IsOpening && claim.Value.Member.Equals(member, StringComparison.Ordinal));
     }
 
     private static async Task<double> ColdStartAsync(AgedStore store)

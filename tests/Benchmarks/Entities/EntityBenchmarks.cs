@@ -45,7 +45,10 @@ internal static class EntityBenchmarks
             new("aged-call", $"{ids}; peer: a new store", _ => aged.CallAsync()),
             new("aged-start", $"{ids}; peer: one bare read of them", _ => aged.StartAsync()),
             new("aged-deploy", $"{ids}; three hosts are replaced one by one", _ => aged.DeployAsync()),
-            new("aged-join", $"{ids}; {kinds} kinds, and a second host joins", _ => aged.JoinAsync(kinds)),
+            new("aged-join", $"{ids}; {kinds} kinds, and a second host joins", _ => aged.JoinAsync(kinds))
+            {
+                Patience = TimeSpan.FromMinutes(15),
+            },
         ];
         return RowTable.RunAsync(rows, names, async () =>
             $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd, aged: {await EtcdBinary.First.VersionAsync()})");
