@@ -25,7 +25,6 @@ internal static class EntityBenchmarks
         int kinds = isShort ? 10 : 100;
         string[] names = [.. arguments.Where(argument => argument is not Short && argument != rateOption)];
         var aged = new AgedRows(rate, rounds);
-        string ids = $"the ids of {rate:N0} calls a second for a day";
         var deposits = new DepositRows();
         string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";
         Row[] rows =
@@ -42,15 +41,18 @@ internal static class EntityBenchmarks
             new("watcher", "in the caller's process; peer: a lone call", _ => StateRows.WatchAsync()),
             new("read-all", $"{accounts:N0} states; peer: bare range reads", _ => StateRows.ReadAllAsync(accounts)),
             new("watches", "30 members; peer: 3", _ => ScaleRows.WatchesAsync()),
-            new("aged-call", $"{ids}; peer: a new store", _ => aged.CallAsync()),
-            new("aged-start", $"{ids}; peer: one bare read of them", _ => aged.StartAsync()),
-            new("aged-deploy", $"{ids}; three hosts are replaced one by one", _ => aged.DeployAsync()),
-            new("aged-join", $"{ids}; {kinds} kinds, and a second host joins", _ => aged.JoinAsync(kinds))
-            {
-                Patience = TimeSpan.FromMinutes(15),
-            },
+            Aged("aged-call", "peer: a new store", aged.CallAsync),
+            Aged("aged-start", "peer: one bare read of them", aged.StartAsync),
+            Aged("aged-deploy", "three hosts are replaced one by one", aged.DeployAsync),
+            Aged("aged-join", $"{kinds} kinds, and a second host joins", () => aged.JoinAsync(kinds)),
         ];
         return RowTable.RunAsync(rows, names, async () =>
             $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd, aged: {await EtcdBinary.First.VersionAsync()})");
+
+        Row Aged(string name, string what, Func<IAsyncEnumerable<Figure>> run) =>
+            new(name, $"the ids of {rate:N0} calls a second for a day; {what}", _ => run())
+            {
+                Patience = TimeSpan.FromMinutes(15),
+            };
     }
 }
