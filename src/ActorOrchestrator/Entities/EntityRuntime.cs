@@ -31,6 +31,7 @@ internal sealed class EntityRuntime
         _watches = setting.Options.Jobs.Where(kind => kind.Entities is not null).ToDictionary(
             kind => kind.Name, kind => new StateWatchClient(setting, new(Keys, kind.Name)), StringComparer.Ordinal);
         Sender = new EntitySender(setting, Store, FindRoute);
+        Openings = new OpeningGate(setting.Continuations);
         Room = new StoreRoom(space, setting.Time);
         long heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
         Memory = EntityMemory.Of(setting.Options.Advanced.EntityMemoryBytes, heapBytes);
@@ -43,6 +44,8 @@ internal sealed class EntityRuntime
     public LocalPartitions Partitions { get; }
 
     public InboxChecks Checks { get; }
+
+    public OpeningGate Openings { get; }
 
     /// <summary>Of the calls that this process gets.</summary>
     public DeclineLog Declines { get; }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.TestSupport;
 using Benchmarks.Core;
 using Benchmarks.Jobs.Durable;
@@ -8,6 +9,7 @@ namespace Benchmarks.Entities;
 internal static class EntityBenchmarks
 {
     private const string Short = "--short";
+    private const string Rate = "--rate=";
 
     /// <param name="arguments">Options, and rows; all if none is named.</param>
     public static Task<int> RunAsync(string[] arguments)
@@ -16,7 +18,13 @@ internal static class EntityBenchmarks
         int accounts = isShort ? 20_000 : 1_000_000;
         int rounds = isShort ? 1 : 5;
         var idleWindow = TimeSpan.FromSeconds(isShort ? 10 : 60);
-        string[] names = [.. arguments.Where(argument => argument is not Short)];
+        string? rateOption = Array.Find(arguments, argument => argument.StartsWith(Rate, StringComparison.Ordinal));
+        int rate = rateOption is null
+            ? AgedRows.DefaultRate
+            : int.Parse(rateOption[Rate.Length..], CultureInfo.InvariantCulture);
+        int kinds = isShort ? 10 : 100;
+        string[] names = [.. arguments.Where(argument => argument is not Short && argument != rateOption)];
+        var aged = new AgedRows(rate, rounds);
         var deposits = new DepositRows();
         string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";
         Row[] rows =
@@ -33,8 +41,18 @@ internal static class EntityBenchmarks
             new("watcher", "in the caller's process; peer: a lone call", _ => StateRows.WatchAsync()),
             new("read-all", $"{accounts:N0} states; peer: bare range reads", _ => StateRows.ReadAllAsync(accounts)),
             new("watches", "30 members; peer: 3", _ => ScaleRows.WatchesAsync()),
+            Aged("aged-call", "peer: a new store", aged.CallAsync),
+            Aged("aged-start", "peer: one bare read of them", aged.StartAsync),
+            Aged("aged-deploy", "three hosts are replaced one by one", aged.DeployAsync),
+            Aged("aged-join", $"{kinds} kinds, and a second host joins", () => aged.JoinAsync(kinds)),
         ];
         return RowTable.RunAsync(rows, names, async () =>
-            $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd: {await EtcdBinary.First.VersionAsync()})");
+            $"{await EtcdBinary.Current.VersionAsync()} (speed-etcd, aged: {await EtcdBinary.First.VersionAsync()})");
+
+        Row Aged(string name, string what, Func<IAsyncEnumerable<Figure>> run) =>
+            new(name, $"the ids of {rate:N0} calls a second for a day; {what}", _ => run())
+            {
+                Patience = TimeSpan.FromMinutes(15),
+            };
     }
 }
