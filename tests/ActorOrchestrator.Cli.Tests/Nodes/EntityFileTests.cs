@@ -77,7 +77,7 @@ public sealed class EntityFileTests : IAsyncLifetime
         await using var etcd = new EtcdClient(TestClient.Options(_etcd), _server.OpenTransport());
         var store = new EntityStoreClient(new JobClient(etcd, KeyPrefix.Of("/app/")).Inboxes, "to");
         var keys = new IdKeys(store.Keys.Inbox.Entities, "to", partition: 0);
-        long until = TimeProvider.System.GetUtcNow().AddHours(12).ToUnixTimeSeconds();
+        long until = RealTime.Clock.GetUtcNow().AddHours(12).ToUnixTimeSeconds();
         await etcd.Kv.PutAsync(keys.Chunk(until, number: 0), new string('x', 3 * IdHash.Bytes));
 
         await RunAsync(2, "forget-ids", "to", "--older-than", "6h");
