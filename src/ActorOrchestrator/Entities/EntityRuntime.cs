@@ -33,8 +33,8 @@ internal sealed class EntityRuntime
         Sender = new EntitySender(setting, Store, FindRoute);
         Openings = new OpeningGate(setting.Continuations);
         Room = new StoreRoom(space, setting.Time);
-        long memory = setting.Options.Advanced.EntityMemoryBytes;
-        Memory = new EntityMemory(memory > 0 ? memory : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4);
+        long heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        Memory = EntityMemory.Of(setting.Options.Advanced.EntityMemoryBytes, heapBytes);
     }
 
     public EntityInboxKeys Keys { get; }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Entities.Bounds;
 using ActorOrchestrator.Entities.Ids;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -12,7 +13,7 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Entities;
 
 /// <summary>Reads what a partition needs at its start, and then follows its commands.</summary>
-internal sealed class PartitionReader(PartitionContext context)
+internal sealed class PartitionReader(PartitionContext context, IdMemory idMemory)
 {
     // Of the commands that one request reads, in KiB.
     private const int MaxReadWeight = 512;
@@ -82,7 +83,7 @@ internal sealed class PartitionReader(PartitionContext context)
             Inbox.FullMarker(context.Kind, context.FirstHash), Inbox.FullMarker(context.Kind, context.EndHash));
         string limitKey = Inbox.InboxLimit(context.Kind);
         var request = new TxnRequest { Success = { Op.Get(markers), Op.Get(context.ReportKey), Op.Get(limitKey) } };
-        _ids ??= new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number));
+        _ids ??= new IdLog(new IdKeys(Inbox.Entities, context.Kind, context.Number), idMemory.CountLoaded);
         _unreadIds ??= _ids.Ranges;
         request.Success.Add(TxnParts.Count(Commands));
         request.Success.AddRange(_unreadIds.Select(TxnParts.Count));
