@@ -1,3 +1,5 @@
+using ActorOrchestrator.Context;
+
 namespace ActorOrchestrator.Dashboard.Views;
 
 /// <summary>The alerts of a look. The libraries judge their own work; this adds what only the members' HTTP API and the

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 using static ActorOrchestrator.Campaign.CampaignProtocol;
 

@@ -10,7 +10,6 @@ using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Reactors;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;

@@ -1,9 +1,9 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
 

@@ -1,6 +1,6 @@
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Reactors;

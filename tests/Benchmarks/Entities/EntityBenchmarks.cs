@@ -23,7 +23,7 @@ internal static class EntityBenchmarks
             ? AgedRows.DefaultRate
             : int.Parse(rateOption[Rate.Length..], CultureInfo.InvariantCulture);
         int kinds = isShort ? 10 : 100;
-        string[] names = [.. arguments.Where(argument => argument is not Short && argument != rateOption)];
+        string[] names = [.. arguments.Except([Short, rateOption ?? Short], StringComparer.Ordinal)];
         var aged = new AgedRows(rate, rounds);
         var deposits = new DepositRows();
         string speed = $"{DepositLoad.Callers} callers; peer: Orleans on PostgreSQL";

@@ -3,7 +3,6 @@ using System.Threading.Channels;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
 

@@ -6,7 +6,6 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Hosting.Root;

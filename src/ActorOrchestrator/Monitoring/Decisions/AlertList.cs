@@ -1,3 +1,4 @@
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Keys.Snapshots;
 
 namespace ActorOrchestrator.Monitoring;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Reactors.State;
 using ActorOrchestrator.Runtime;
 

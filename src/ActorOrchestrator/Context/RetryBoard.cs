@@ -1,6 +1,6 @@
 using ActorOrchestrator.Runtime;
 
-namespace ActorOrchestrator.Monitoring;
+namespace ActorOrchestrator.Context;
 
 /// <summary>The retry loops of this process that have failed for 30 seconds. Together they are one trouble, which the
 /// health checks and the alerts show. Thread-safe.</summary>
