@@ -70,13 +70,6 @@ internal sealed class EntityRuntime
     private void SendHere(CallGroup group)
     {
         group.Watch(_ownActivity);
-        group.OnEnded = end =>
-        {
-            if (end is GroupEnd.Answered)
-            {
-                _ownActivity.OnAnswer();
-            }
-        };
         Checks.Receive(group);
     }
 

@@ -317,6 +317,17 @@ public sealed class DirectCallTests
     }
 
     [Fact]
+    public async Task Calls_to_a_slow_entity_stay_direct_while_it_answers_the_earlier_ones_of_their_group()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(0.4), test.Cluster.Time);
+
+        await Task.WhenAll(test.CallTogether(Enumerable.Repeat(("a", (object)new AppendLater("x")), 10)));
+
+        Assert.Empty(test.Keys("seen/"));
+    }
+
+    [Fact]
     public async Task A_flood_of_calls_to_one_entity_is_refused_rather_than_stored_and_leaves_room_for_others()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();

@@ -58,6 +58,8 @@ internal sealed class CallGroup : ICallGroup
             return;
         }
 
+        Volatile.Read(ref _owner)?.OnAnswer();
+
         // In the pool's shared queue, all callers of one commit resume before the next group leaves, so their next
         // calls share it. Otherwise the first of them would leave alone, and the others would wait for its commit.
         _queue.Post(() =>

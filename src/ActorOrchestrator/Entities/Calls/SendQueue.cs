@@ -51,8 +51,14 @@ internal sealed class SendQueue(SendQueues all, string kind, string entity)
         }
 
         Run();
-        return !isRefused ? true : throw new JobException(
-            JobException.InboxFullCode, $"Too many calls of this process wait for replies to call {kind}/{entity}.");
+        if (isRefused)
+        {
+            throw new JobException(
+                JobException.InboxFullCode,
+                $"{kind}/{entity} was not called, because too many calls of this process wait for replies.");
+        }
+
+        return true;
     }
 
     public void End(CallGroup group, GroupEnd end)
