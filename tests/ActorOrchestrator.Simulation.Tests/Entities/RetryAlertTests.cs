@@ -20,7 +20,7 @@ public sealed class RetryAlertTests
     public async Task Partitions_that_cannot_open_degrade_their_process_with_one_log_line_until_they_open()
     {
         await using EntityCluster test =
-            await EntityCluster.StartAsync(o => o.Partitions = 8, etcd: Losing("Range", "entity/id"));
+            await EntityCluster.StartAsync(o => o.Partitions = 8, etcd: Losing("Txn", "entity/id"));
         await test.WaitAsync(20);
         Assert.Empty(await FindingsAsync(test.Cluster));
 
@@ -64,7 +64,7 @@ public sealed class RetryAlertTests
     [Fact]
     public async Task A_member_keeps_the_reason_in_etcd_while_it_fails()
     {
-        await using EntityCluster test = await EntityCluster.StartAsync(etcd: Losing("Range", "entity/id"));
+        await using EntityCluster test = await EntityCluster.StartAsync(etcd: Losing("Txn", "entity/id"));
         OrchestratorSetting setting = test.Cluster.Members[0].Process.Setting;
         OrchestratorStatus status = await test.Cluster.Members[0].AskAsync(new GetStatus());
         var monitor = new AlertMonitor(setting, _ => Task.FromResult(status));
