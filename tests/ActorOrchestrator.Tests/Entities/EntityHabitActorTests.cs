@@ -76,12 +76,14 @@ public sealed class EntityHabitActorTests() : TestKit(RealTime.TestKitSettings("
     }
 
     [Fact]
-    public async Task A_call_with_the_id_of_an_enqueued_command_is_refused_for_good()
+    public async Task A_call_that_repeats_an_enqueued_command_is_not_applied_again_and_has_no_reply()
     {
         await Counters.EnqueueAsync("a", 1, id: "used");
 
-        JobException refusal = await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync("a", 1, id: "used"));
-        Assert.Equal(("AO-JOB-0321", false), (refusal.Code, refusal.IsOutcomeUnknown));
+        await Counters.CallAsync("a", 1, id: "used");
+
+        JobException applied = await Assert.ThrowsAsync<JobException>(() => Counters.CallAsync<int>("a", 1, "used"));
+        Assert.Equal((JobException.AlreadyAppliedCode, 2), (applied.Code, await Counters.CallAsync<int>("a", 1)));
     }
 
     [Fact]
