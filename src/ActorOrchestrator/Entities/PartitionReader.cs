@@ -103,7 +103,6 @@ internal sealed class PartitionReader(PartitionContext context, IdMemory idMemor
             await ReadIdsAsync(_ids, hasCommands: counts[0].Count > 0).ConfigureAwait(false);
         }
 
-        _ids.EndLoading();
         return new StoredPartition(
             read.Responses[0].ResponseRange.Kvs, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), _ids);
     }

@@ -239,6 +239,25 @@ public sealed class IdWindowTests
         Assert.InRange(hashes[Ids..].Count(filter.MayHave), 0, Ids / 200);
     }
 
+    [Fact]
+    public void Chunks_know_exactly_their_ids_while_their_filter_is_built_fills_and_shrinks()
+    {
+        const int PerChunk = 50;
+        var chunks = new IdChunks();
+        IdHash[] hashes = [.. Enumerable.Range(0, 20 * PerChunk).Select(number => IdHash.OfId("a", $"{number}"))];
+
+        for (int step = 1; step <= 20; step++)
+        {
+            int expired = step < 15 ? 0 : 13;
+            IdHash[] added = hashes[((step - 1) * PerChunk)..(step * PerChunk)];
+            chunks.Replace(chunks.OpenFor(until: step).With(added.Select(hash => (hash, new Fingerprint(2)))), added);
+            chunks.RemoveUntil(expired);
+
+            IEnumerable<IdHash> known = hashes.Where(hash => chunks.Find(hash, at: 0) is not null);
+            Assert.Equal(hashes[(expired * PerChunk)..(step * PerChunk)], known);
+        }
+    }
+
     private static KeyValue[] KeysOfIds(EntityCluster test)
     {
         string[] folders =

@@ -68,7 +68,7 @@ internal sealed class BankHost(IHost host) : IAsyncDisposable
     public static Task UntilBalancedAsync(IEtcdClient etcd, params string[] members)
     {
         var jobs = new JobClient(etcd, KeyPrefix.Of(Root));
-        return RealTime.UntilAsync(IsBalancedAsync, every: TimeSpan.FromMilliseconds(10));
+        return RealTime.UntilAsync(IsBalancedAsync, every: TimeSpan.FromMilliseconds(250));
 
         async Task<bool> IsBalancedAsync()
         {

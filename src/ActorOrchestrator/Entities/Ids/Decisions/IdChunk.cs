@@ -15,8 +15,6 @@ internal sealed record IdChunk(long Until, int Number, ByteString Hashes)
 
     public int Count => Hashes.Length / IdHash.Bytes;
 
-    public int Bytes => Hashes.Length + Fingerprints.Length;
-
     /// <returns>Null if it lacks the id.</returns>
     public Fingerprint? Find(IdHash hash)
     {
@@ -36,14 +34,6 @@ internal sealed record IdChunk(long Until, int Number, ByteString Hashes)
         }
 
         return null;
-    }
-
-    public void AddTo(IdFilter filter)
-    {
-        for (ReadOnlySpan<byte> rest = Hashes.Span; !rest.IsEmpty; rest = rest[IdHash.Bytes..])
-        {
-            filter.Add(IdHash.Read(rest));
-        }
     }
 
     public IdChunk With(IEnumerable<(IdHash Hash, Fingerprint Fingerprint)> added)

@@ -7,8 +7,13 @@ internal sealed class IdChunks
 {
     private const int MinSpareIds = 64;
 
+    // Building a filter takes about as long as this many searches without it. A partition that has just moved answers
+    // the calls that have waited for it first.
+    private const int SearchesBeforeFilter = 100;
+
     private readonly SortedList<(long Until, int Number), IdChunk> _chunks = [];
-    private IdFilter _filter = new(capacity: 0);
+    private IdFilter? _filter;
+    private int _searches;
 
     /// <summary>In the order in which they expire.</summary>
     public IList<IdChunk> All => _chunks.Values;
@@ -22,11 +27,11 @@ internal sealed class IdChunks
         get
         {
             var size = IdSize.InChunks(Count);
-            return Math.Max(size.Memory, size.Stored + _filter.Bytes);
+            return Math.Max(size.Memory, size.Stored + (_filter?.Bytes ?? 0));
         }
     }
 
-    /// <summary>Takes a stored chunk, which is found only after <see cref="RenewFilter"/>.</summary>
+    /// <summary>Takes a stored chunk, before the first search.</summary>
     public void Load(IdChunk chunk)
     {
         Count += chunk.Count - (Get(chunk.Until, chunk.Number)?.Count ?? 0);
@@ -39,7 +44,12 @@ internal sealed class IdChunks
     /// <returns>Null if the id is not remembered at that time.</returns>
     public Fingerprint? Find(IdHash hash, long at)
     {
-        if (!_filter.MayHave(hash))
+        if (_filter is null && ++_searches >= SearchesBeforeFilter)
+        {
+            _filter = BuildFilter();
+        }
+
+        if (_filter?.MayHave(hash) is false)
         {
             return null;
         }
@@ -71,12 +81,12 @@ internal sealed class IdChunks
         Load(chunk);
         foreach (IdHash hash in added)
         {
-            _filter.Add(hash);
+            _filter?.Add(hash);
         }
 
-        if (_filter.IsFull)
+        if (_filter is { IsFull: true })
         {
-            RenewFilter();
+            _filter = BuildFilter();
         }
     }
 
@@ -89,19 +99,21 @@ internal sealed class IdChunks
             _chunks.RemoveAt(0);
         }
 
-        if (2 * NeededCapacity() < _filter.Capacity)
+        if (2 * NeededCapacity() < _filter?.Capacity)
         {
-            RenewFilter();
+            _filter = BuildFilter();
         }
     }
 
-    public void RenewFilter()
+    private IdFilter BuildFilter()
     {
-        _filter = new IdFilter(NeededCapacity());
+        var filter = new IdFilter(NeededCapacity());
         foreach (IdChunk chunk in All)
         {
-            chunk.AddTo(_filter);
+            filter.AddAll(chunk.Hashes.Span);
         }
+
+        return filter;
     }
 
     // With a quarter to spare, a steady load renews the filter four times a day.

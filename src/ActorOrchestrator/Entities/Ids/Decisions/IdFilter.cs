@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorOrchestrator.Entities.Ids;
 
 /// <summary>A Bloom filter over all chunks of a partition. Pure.</summary>
@@ -18,10 +20,21 @@ internal sealed class IdFilter(long capacity)
     /// <summary>Ids cannot be removed, so a filter also fills while as many expire as are added.</summary>
     public bool IsFull => _added > capacity;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(IdHash hash)
     {
         _words[WordOf(hash)] |= BitsOf(hash);
         _added++;
+    }
+
+    // A process runs this for millions of ids right after its start, long before the JIT would optimize it.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void AddAll(ReadOnlySpan<byte> hashes)
+    {
+        for (; !hashes.IsEmpty; hashes = hashes[IdHash.Bytes..])
+        {
+            Add(IdHash.Read(hashes));
+        }
     }
 
     public bool MayHave(IdHash hash)
@@ -31,6 +44,7 @@ internal sealed class IdFilter(long capacity)
     }
 
     // A shift uses the last six bits of its count. The word depends on the first bits of the hash, and not on these.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong BitsOf(IdHash hash)
     {
         int last = unchecked((int)hash.High);

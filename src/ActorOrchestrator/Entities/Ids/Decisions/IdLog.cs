@@ -83,9 +83,6 @@ internal sealed class IdLog(IdKeys keys, Action<long>? onLoaded = null)
         onLoaded?.Invoke(MemoryBytes);
     }
 
-    /// <summary>Called after the last <see cref="Load"/>. It takes time in proportion to the ids.</summary>
-    public void EndLoading() => _chunks.RenewFilter();
-
     /// <summary>Later ids go to new pages, so that an erasure can change the existing ones.</summary>
     public void ClosePages()
     {
