@@ -107,11 +107,10 @@ internal sealed class DirectCalls(
             return;
         }
 
-        Declines.OnDeclined(context.Kind, group.Calls.Count, obstacle);
-        if (obstacle is Obstacle.Clock or Obstacle.Id)
+        if (obstacle is Obstacle.Clock)
         {
-            // An old call may be a copy of one that was applied. And the key of an id can outlast its reply here.
-            group.OnDeclined(obstacle is Obstacle.Clock ? Decline.Interrupted : Decline.Busy);
+            Declines.OnDeclined(context.Kind, group.Calls.Count, obstacle);
+            group.OnDeclined(Decline.Interrupted); // An old call may be a copy of one that was applied.
             return;
         }
 
@@ -119,8 +118,13 @@ internal sealed class DirectCalls(
         var rest = new DeclinedGroup(group);
         foreach ((int index, StoredMessage call) in group.Calls.Index())
         {
-            if (!repetitions.TryAnswer(new EntityCommand(call) { Caller = new DirectCaller(rest, index) }, isNew: true))
+            var command = new EntityCommand(call) { Caller = new DirectCaller(rest, index) };
+
+            // The key of an id can lead to a reply that has expired here.
+            bool needsKey = obstacle is Obstacle.Id && !repetitions.HasReplyFor(command);
+            if (needsKey || !repetitions.TryAnswer(command, isNew: true))
             {
+                Declines.OnDeclined(context.Kind, calls: 1, obstacle);
                 rest.OnNewCall();
             }
         }

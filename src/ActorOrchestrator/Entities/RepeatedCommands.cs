@@ -52,6 +52,9 @@ internal sealed class RepeatedCommands(PartitionContext context, IdLog ids, Turn
         return true;
     }
 
+    /// <summary>Whether the partition still has the reply for the id of a command.</summary>
+    public bool HasReplyFor(EntityCommand command) => Find(command, isNew: false)?.Reply is not null;
+
     /// <summary>Whether a reply that expires by this time is being read.</summary>
     public bool Needs(DateTimeOffset time) => _reading.Values.Any(known => known.Until <= time.ToUnixTimeSeconds());
 

@@ -18,7 +18,8 @@ internal sealed class Account : EntityActor<Balance>
 {
     public const string Kind = "accounts";
 
-    private const long Overdraft = 100;
+    // An exception leaves its id free, so a refusal must not depend on the state to have one outcome.
+    private const long MaxTransfer = 80;
 
     public Account()
         : base(default)
@@ -31,7 +32,7 @@ internal sealed class Account : EntityActor<Balance>
             Send(Kind, transfer.To, new Deposit(transfer.Cents));
 
             // The check is last, so that a refusal has something to roll back.
-            return State.Cents >= -Overdraft ? State : throw new InvalidOperationException($"Overdrawn: {State}.");
+            return transfer.Cents <= MaxTransfer ? State : throw new InvalidOperationException("It is too large.");
         });
         RunAhead<Transfer>();
     }

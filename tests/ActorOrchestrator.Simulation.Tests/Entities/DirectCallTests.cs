@@ -243,6 +243,22 @@ public sealed class DirectCallTests
         Assert.Equal(1, test.Cluster.Time.Run(() => calls[1]));
     }
 
+    [Fact]
+    public async Task After_a_call_that_was_stored_for_its_slowness_its_repetition_is_answered_directly()
+    {
+        await using EntityCluster test = await StartAsync();
+        string entity = test.FindEntity(isLocal: false);
+        test.OnAwait = (_, _) => Task.Delay(TimeSpan.FromSeconds(1.2), test.Cluster.Time);
+        _network.Delays = items => items is [CallItem.Reply] ? [] : [0.001];
+        test.Run(client => client.CallAsync<int>(entity, new AppendLater("1"), "x"));
+        _network.Delays = _ => [0.001];
+        long revision = test.Cluster.Etcd.Revision;
+
+        Assert.Equal(1, test.Run(client => client.CallAsync<int>(entity, new AppendLater("1"), "x")));
+
+        Assert.Equal(revision, test.Cluster.Etcd.Revision);
+    }
+
     [Theory]
     [InlineData(30)]
     [InlineData(-30)]

@@ -85,16 +85,31 @@ public sealed class RepeatedIdTests
     }
 
     [Fact]
-    public async Task A_repetition_is_not_called_unapplied_because_a_refused_command_has_the_key_of_its_id()
+    public async Task A_refused_command_does_not_keep_out_a_repetition_also_after_its_retry()
     {
         await using EntityCluster test = await EntityCluster.StartAsync();
         test.Call("a", "pay", id: "x");
         test.Enqueue("a", new AppendLater("ship"), "x");
         await test.WaitAsync(1);
 
-        Assert.True(Assert.Throws<JobException>(() => test.Call("a", "pay", id: "x")).IsOutcomeUnknown);
-        Assert.Equal(1, test.Run(client => client.DiscardDeadLettersAsync()));
-        Assert.Equal(1, test.Call("a", "pay", id: "x"));
+        Assert.Equal(1, test.Run(client => client.RetryDeadLettersAsync()));
+        await test.WaitAsync(1);
+        test.Enqueue("a", new Append("pay"), "x");
+        await test.WaitAsync(1);
+
+        Assert.Equal((1, "pay", 1), (test.Call("a", "pay", id: "x"), test.StateOf("a"), test.InboxOf("a").DeadLetters));
+    }
+
+    [Fact]
+    public async Task A_repetition_is_not_called_unapplied_while_a_different_command_waits_with_its_id()
+    {
+        await using EntityCluster test = await EntityCluster.StartAsync();
+        test.Call("a", "pay", id: "x");
+        test.Cluster.Time.Run(() => test.Jobs.PauseAsync(EntityCluster.Kind, "0"));
+        await test.WaitAsync(2);
+        test.Enqueue("a", new AppendLater("ship"), "x");
+
+        Assert.True(Assert.Throws<JobException>(() => test.Enqueue("a", new Append("pay"), "x")).IsOutcomeUnknown);
     }
 
     [Theory]

@@ -166,7 +166,9 @@ internal sealed class RemoteCalls : IAsyncDisposable
                 calls._groups.TryRemove(number, out _);
                 if (end is GroupEnd.Silent)
                 {
+                    // An owner that has only this one slow call answers the ping before the next call is made.
                     IsAnswering = false;
+                    PingIfDue();
                 }
             };
             calls._outbox.Send(address, new CallItem.Calls(number, group.Kind, group.Entity, group.Calls));

@@ -172,6 +172,11 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
         {
             changes.Writes[keys.Entry(entry.Name)] = null;
             changes.Writes[keys.Entry(next.Name)] = next.Value;
+            if (turn.Command.IsIdTaken)
+            {
+                // With the key, it would keep out the repetitions of the command that has the id.
+                FreeId(changes, entry);
+            }
         }
         else if (next.Header!.Reminder is null)
         {
@@ -242,11 +247,7 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
     private void Withdraw(TurnChanges changes, EntityCommand command, ByteString failure)
     {
         Acknowledge(changes, command, failure);
-        if (keys.Inbox.IdKeyToFree(keys.Address, command.Entry) is { } idKey)
-        {
-            changes.Writes[idKey] = null;
-        }
-
+        FreeId(changes, command.Entry);
         if (command.Entry.Header is { OnFailure: { } notice } header)
         {
             var told = new Envelope(EntityInboxKeys.AddressOf(notice.Kind), notice.Type, notice.Body, Ask: 0)
@@ -259,6 +260,14 @@ internal sealed class TurnPlanner(EntityKeys keys, int partition, JobOptions ret
                 TraceState = header.TraceState,
             };
             changes.Commands = [told];
+        }
+    }
+
+    private void FreeId(TurnChanges changes, StoredMessage entry)
+    {
+        if (keys.Inbox.IdKeyToFree(keys.Address, entry) is { } key)
+        {
+            changes.Writes[key] = null;
         }
     }
 

@@ -72,7 +72,8 @@ internal sealed class IdKeyClient(OrchestratorSetting setting, EntityInboxKeys k
         return new JobException(
             JobException.NotDeliveredCode,
             $"{type} was not stored, because a different command to this entity has the id {command.Id}, and is "
-                + "waiting or a dead letter. Give each command its own id. An earlier attempt may have been applied.",
+                + "waiting or a dead letter. An earlier attempt may have been applied, so repeat it with the same id "
+                + "when the other is gone.",
             isOutcomeUnknown: true);
     }
 

@@ -117,7 +117,8 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0324",
             "A call to an entity was applied before, and its reply has expired.",
-            "It repeats an id after more than 10 minutes. By default, only the id is remembered for 24 hours.",
+            "It repeats an id after more than 10 minutes, or that of an enqueued command. By default, only the id is "
+                + "remembered for 24 hours.",
             "Treat the call as applied, and read the entity's state if you need the result. To keep replies for as "
                 + "long as ids, set DuplicateWindow."),
         new(
