@@ -30,8 +30,8 @@ internal sealed class ReplyReader(Envelopes codecs, params Assembly[] own)
         {
             throw new JobException(
                 "AO-JOB-0324",
-                "The call was applied before, and its reply has expired, or it was enqueued and has none. Do not repeat "
-                    + "it with a new id. To keep replies for as long as ids, set DuplicateWindow.",
+                "The call was applied before, and its reply has expired, or it was enqueued and has none. Do not "
+                    + "repeat it with a new id. To keep replies for as long as ids, set DuplicateWindow.",
                 isOutcomeUnknown: true);
         }
 
