@@ -159,6 +159,7 @@ public sealed class IdBudgetTests
         test.Call("a", "young", id: "young");
         await test.SkipAsync(TimeSpan.FromHours(2));
         test.Call("a", "recent", id: "recent");
+        await test.WaitAsync(1); // The reply comes before the partition counts the id.
         long before = MemoryOf(test).IdBytes;
 
         OldIds forgotten = Forget(test, TimeSpan.FromMinutes(121));
